@@ -6,6 +6,7 @@ import com.jitrace.app.governance.ProposalService;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.NewBrand;
@@ -67,7 +68,7 @@ class DemoAdmission {
                 () -> admissionService.admitPartner(brand, partner),
                 view -> view.kind() != GovernanceProposal.Kind.BRAND,
                 done);
-        List<String> party = List.of(organisationDirectory
+        List<PartyId> party = List.of(organisationDirectory
                 .findParty(partner, brand, PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id());
@@ -78,7 +79,7 @@ class DemoAdmission {
     }
 
     /** By the brand's administrator with this login; returns the partner's party. */
-    String admit(
+    PartyId admit(
             String login,
             OrganisationId brand,
             OrganisationId partner,
@@ -146,7 +147,7 @@ class DemoAdmission {
                 .id();
     }
 
-    String brandParty(OrganisationId brand) {
+    PartyId brandParty(OrganisationId brand) {
         return organisationDirectory.brandParty(brand);
     }
 }

@@ -1,6 +1,8 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.CodeAllotmentService;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,11 +30,11 @@ class DemoAllotments {
 
     void grant(
             DemoGoodsJourney.Cast cast,
-            String supplier,
+            PartyId supplier,
             DemoPartNumberSetup.Products products,
             DemoGoodsJourney.ChainWait done) {
         done.untilFinal(cast.brand(), authorisationService.authorise(supplier, scope(products)));
-        for (String part : List.of(products.bottle(), products.cork())) {
+        for (ProductId part : List.of(products.bottle(), products.cork())) {
             done.until(() ->
                     codeAllotmentService.grant(supplier, part, ALLOTTED_CODES) instanceof CodeAllotmentService.Granted);
         }
@@ -42,7 +44,7 @@ class DemoAllotments {
         long now = clock.millis();
         return new AuthorisationService.Scope(
                 Set.of(AuthorisableAct.COMMISSION, AuthorisableAct.SHIP),
-                Set.of(products.bottle(), products.cork()),
+                Set.of(products.bottle().value(), products.cork().value()),
                 Set.of("DE"),
                 now - Duration.ofDays(1).toMillis(),
                 now + Duration.ofDays(365).toMillis());

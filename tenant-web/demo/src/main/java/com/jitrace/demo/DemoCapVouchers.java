@@ -4,6 +4,8 @@ import com.jitrace.app.consumer.campaign.CampaignForm;
 import com.jitrace.app.consumer.campaign.CampaignService;
 import com.jitrace.app.consumer.campaign.VoucherImporter;
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.importing.DirectImportService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.table.NamedColumnChoices;
@@ -34,7 +36,7 @@ class DemoCapVouchers {
     }
 
     /** @param batch makes the vouchers differ from those of a start that was interrupted */
-    void offer(String product, String batch) {
+    void offer(ProductId product, BatchRef batch) {
         openedItemSettingService.setWatched(product, true);
         String until =
                 campaignService.today().plusDays(DemoDataSeeder.VALID.toDays()).toString();

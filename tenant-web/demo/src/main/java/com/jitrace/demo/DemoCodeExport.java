@@ -2,6 +2,7 @@ package com.jitrace.demo;
 
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobService;
@@ -36,13 +37,13 @@ public class DemoCodeExport {
     }
 
     /** The columns of every item of a batch. */
-    List<String[]> lines(String ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
+    List<String[]> lines(BatchRef ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
         return lines("brand-admin", ref, persons, patience);
     }
 
     /** @param admin the role of the administrator who asks; that of the other one ends with "-2" */
     List<String[]> lines(
-            String admin, String ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
+            String admin, BatchRef ref, DemoGoodsJourney.InTheNameOf persons, DemoGoodsJourney.ChainWait patience) {
         String request = persons.as(admin + "@demo", () -> ask(ref));
         String job = persons.as(admin + "-2@demo", () -> approve(request));
         return persons.as(admin + "@demo", () -> {
@@ -51,7 +52,7 @@ public class DemoCodeExport {
         });
     }
 
-    private String ask(String ref) {
+    private String ask(BatchRef ref) {
         if (codeExportService.askForAll(ref, "csv") instanceof CodeExportService.Asked asked) {
             return asked.request().id();
         }

@@ -1,6 +1,7 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.governance.tier.PartnershipOfferService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.supply.consent.SupplyConsent;
 import com.jitrace.app.supply.consent.SupplyConsentService;
@@ -29,7 +30,7 @@ class DemoConsents {
     }
 
     /** @param party the maker's at its customer, which has approved the product */
-    void give(DemoTier maker, String party, DemoGoodsJourney.ChainWait done) {
+    void give(DemoTier maker, PartyId party, DemoGoodsJourney.ChainWait done) {
         SupplyConsentService.Outcome outcome = accounts.as(maker.login(), () -> {
             partnershipOfferService.accept(party);
             done.until(() -> find(party).isPresent());
@@ -44,7 +45,7 @@ class DemoConsents {
         }
     }
 
-    private Optional<String> find(String party) {
+    private Optional<String> find(PartyId party) {
         return consents.list(0, Integer.MAX_VALUE).stream()
                 .map(SupplyConsentService.ListedConsent::consent)
                 .filter(consent -> consent.getParty().equals(party))

@@ -1,6 +1,7 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.PartyId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -26,7 +27,7 @@ class DemoDeliveries {
     }
 
     void supply(DemoTier maker, DemoTier customer, List<String> builtIn, DemoGoodsJourney.ChainWait done) {
-        String addressee = demoSupplierAgreements.agree(maker, customer, done);
+        PartyId addressee = demoSupplierAgreements.agree(maker, customer, done);
         // the projection of its authorisation into the maker's database takes a moment
         done.until(() -> accounts.as(maker.login(), () -> goods.supply(maker.codes(), addressee))
                 instanceof RecordingResult.Waiting);

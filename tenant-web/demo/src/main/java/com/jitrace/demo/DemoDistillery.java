@@ -1,5 +1,6 @@
 package com.jitrace.demo;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +42,7 @@ class DemoDistillery {
         accounts.open(demo, brand.id(), ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), SALESPERSON, Set.of(Role.SALESPERSON));
-        String ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
+        BatchRef ref = accounts.as(ADMIN + "@demo", () -> goods.supplyDealers(brand, done));
         List<String[]> rows = demoCodeExport.lines(ADMIN, ref, accounts::as, done);
         List<String> codes = rows.stream().map(row -> row[2]).toList();
         checks.store(brand.id(), codes);

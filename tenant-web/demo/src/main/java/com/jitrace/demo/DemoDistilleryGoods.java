@@ -10,6 +10,9 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.site.SiteService;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -55,14 +58,14 @@ class DemoDistilleryGoods {
     }
 
     /** Returns the batch. */
-    String supplyDealers(Organisation brand, DemoGoodsJourney.ChainWait done) {
+    BatchRef supplyDealers(Organisation brand, DemoGoodsJourney.ChainWait done) {
         siteService.chooseZone("Asia/Shanghai");
         String gtin = DemoSupplyingBrands.gtin(brand, 1);
         bottleProducts.describeBaijiu(brand.id(), gtin, done);
-        String product =
+        ProductId product =
                 productCatalogue.withGtin(brand.id(), gtin).orElseThrow().id();
         int bottles = DemoDealer.ALL.size() * DemoDealer.BOTTLES;
-        String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), product, bottles, done);
+        BatchRef ref = DemoGoodsJourney.order(codeOrderService, brand.id(), product, bottles, done);
         DemoGoodsJourney.move(
                 brand.id(),
                 movementService.record(new ReleaseGoodsCommand(
@@ -72,7 +75,7 @@ class DemoDistilleryGoods {
                         DISTILLERY)),
                 done);
         for (DemoDealer dealer : DemoDealer.ALL) {
-            String party = silent.partner(
+            PartyId party = silent.partner(
                     brand.id(),
                     dealer.name(),
                     dealer.city(),

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.command.RecordStepCommand;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.spi.Example;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,8 +32,8 @@ class DemoExampleItems {
     }
 
     /** Returns their batch. */
-    String make(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
-        String ref = DemoGoodsJourney.order(
+    BatchRef make(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
+        BatchRef ref = DemoGoodsJourney.order(
                 codeOrderService, brand.id(), products.store(brand, pack, example, done), ITEMS, done);
         GoodsSelection all = new GoodsSelection.Range(ref, 0, ITEMS - 1);
         DemoGoodsJourney.move(

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.lot.LotService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.passport.writing.PassportResult;
 import com.jitrace.app.passport.writing.PassportService;
@@ -51,7 +52,7 @@ class DemoExampleProducts {
     }
 
     /** Returns the product's id. */
-    String store(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
+    ProductId store(Organisation brand, PackDescription pack, Example example, DemoGoodsJourney.ChainWait done) {
         List<Product> known = productCatalogue.all(brand.id());
         String gtin = known.stream()
                 .filter(product -> product.name().equals(example.name())

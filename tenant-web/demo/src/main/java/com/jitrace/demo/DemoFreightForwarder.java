@@ -6,6 +6,7 @@ import com.jitrace.app.goods.transport.ReportedPosition;
 import com.jitrace.app.goods.transport.TransportService;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.goods.transport.WaypointService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.table.SaveResult;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -36,8 +37,8 @@ class DemoFreightForwarder {
 
     /** Records the way of all open shipments; false while there is none. */
     boolean carry() {
-        SaveResult outcome =
-                transportService.open(any -> true, new ForwarderDetails("", "Example Freight", "EF-20417", false));
+        SaveResult outcome = transportService.open(
+                any -> true, new ForwarderDetails(PartyId.NONE, "Example Freight", "EF-20417", false));
         if (!(outcome instanceof SaveResult.Stored opened)) {
             return false;
         }

@@ -16,6 +16,9 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -109,11 +112,11 @@ public class DemoGoodsJourney {
 
     void travel(DemoFile demo, Cast cast, InTheNameOf persons, ChainWait done) {
         List<Product> products = persons.as("brand-admin@demo", () -> describe(cast, done));
-        String ref =
+        BatchRef ref =
                 persons.as("brand-admin@demo", () -> order(cast, products.get(0).id(), CODES, done));
-        String recalled =
+        BatchRef recalled =
                 persons.as("brand-admin@demo", () -> order(cast, products.get(1).id(), RECALLED_CODES, done));
-        String distributor = organisationDirectory
+        PartyId distributor = organisationDirectory
                 .findParty(cast.distributor(), cast.brand(), PartyScope.ACTIVE_OR_OFFERED)
                 .orElseThrow()
                 .id();
@@ -166,11 +169,11 @@ public class DemoGoodsJourney {
     }
 
     /** Requests a recall as one administrator and approves it as another; returns the row of the outbox. */
-    private long recall(String ref, InTheNameOf persons) {
+    private long recall(BatchRef ref, InTheNameOf persons) {
         RecallService.Asking asking = persons.as(
                 "brand-admin@demo",
                 () -> recallService.ask(
-                        List.of(new RecallScope.OfBatch(ref)),
+                        List.of(new RecallScope.OfBatch(ref.value())),
                         new RecallNotice(
                                 "glass splinters were found in two bottles",
                                 "Do not drink it. Bring it back to the shop; you get your money back")));
@@ -201,12 +204,12 @@ public class DemoGoodsJourney {
     }
 
     /** Orders codes of a product, waits until they are certified, and returns the batch. */
-    String order(Cast cast, String product, int count, ChainWait done) {
+    BatchRef order(Cast cast, ProductId product, int count, ChainWait done) {
         return order(codeOrderService, cast.brand(), product, count, done);
     }
 
-    static String order(
-            CodeOrderService codeOrderService, OrganisationId brand, String product, int count, ChainWait done) {
+    static BatchRef order(
+            CodeOrderService codeOrderService, OrganisationId brand, ProductId product, int count, ChainWait done) {
         if (codeOrderService.order(product, count) instanceof CodeOrderService.Ordered ordered) {
             done.until(() -> sent(codeOrderService, ordered.ref()) > 0);
             done.untilFinal(brand, sent(codeOrderService, ordered.ref()));
@@ -215,7 +218,7 @@ public class DemoGoodsJourney {
         throw new IllegalStateException("the demo's codes were not ordered");
     }
 
-    private static long sent(CodeOrderService codeOrderService, String ref) {
+    private static long sent(CodeOrderService codeOrderService, BatchRef ref) {
         return codeOrderService.find(ref).orElseThrow().outboxId();
     }
 

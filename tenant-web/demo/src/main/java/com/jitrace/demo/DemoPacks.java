@@ -4,6 +4,7 @@ import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.InstalledPackRegistry;
 import com.jitrace.app.extension.PackDescription;
 import com.jitrace.app.extension.PackSettingsService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.table.SaveResult;
@@ -83,7 +84,7 @@ class DemoPacks {
         }
         List<DemoFile.ExampleItem> made = new ArrayList<>();
         for (Example example : pack.examples()) {
-            String ref = accounts.as(login, () -> items.make(brand, pack, example, done));
+            BatchRef ref = accounts.as(login, () -> items.make(brand, pack, example, done));
             demoCodeExport
                     .lines(ADMIN, ref, accounts::as, done)
                     .forEach(row ->

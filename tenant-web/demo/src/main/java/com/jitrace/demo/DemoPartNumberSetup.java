@@ -3,6 +3,8 @@ package com.jitrace.demo;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.SpecificationService;
@@ -24,7 +26,7 @@ public class DemoPartNumberSetup {
     private static final String MAGNUM_GTIN = "09506000134406";
 
     /** Ids of the products. */
-    record Products(String bottle, String cork, String magnum) {}
+    record Products(ProductId bottle, ProductId cork, ProductId magnum) {}
 
     private final ProductService productService;
     private final ProductCatalogue productCatalogue;
@@ -47,7 +49,7 @@ public class DemoPartNumberSetup {
     }
 
     /** @param supplier the party that makes bottles and corks */
-    Products draw(DemoGoodsJourney.Cast cast, String supplier, DemoGoodsJourney.ChainWait done) {
+    Products draw(DemoGoodsJourney.Cast cast, PartyId supplier, DemoGoodsJourney.ChainWait done) {
         if (productService.take(DemoResources.text("cellar.csv")) instanceof ProductService.Described described
                 && described.outboxId() > 0) {
             done.untilFinal(cast.brand(), described.outboxId());
@@ -71,7 +73,7 @@ public class DemoPartNumberSetup {
         return products;
     }
 
-    private String id(DemoGoodsJourney.Cast cast, String gtin) {
+    private ProductId id(DemoGoodsJourney.Cast cast, String gtin) {
         return productCatalogue.all(cast.brand()).stream()
                 .filter(product -> product.gtin().equals(gtin))
                 .map(Product::id)

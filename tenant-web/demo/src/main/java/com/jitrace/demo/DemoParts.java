@@ -4,6 +4,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.supply.assembly.AssemblyService;
@@ -155,7 +156,7 @@ public class DemoParts {
             DemoPartNumberSetup.Products products,
             DemoGoodsJourney.InTheNameOf persons,
             DemoGoodsJourney.ChainWait done) {
-        String ref =
+        BatchRef ref =
                 persons.as("brand-admin@demo", () -> demoGoodsJourney.order(cast, products.magnum(), LET_IN, done));
         persons.as("brand-admin@demo", () -> {
             DemoGoodsJourney.move(

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -52,19 +54,19 @@ class DemoPumps {
     void make(DemoFile demo, Organisation brand, DemoGoodsJourney.ChainWait done) {
         accounts.open(demo, brand.id(), DemoPacks.ADMIN, Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         accounts.open(demo, brand.id(), DemoPacks.ADMIN + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
-        String ref = accounts.as(DemoPacks.ADMIN + "@demo", () -> release(brand, done));
+        BatchRef ref = accounts.as(DemoPacks.ADMIN + "@demo", () -> release(brand, done));
         accounts.issueKeys(demo);
         DemoParts.add(demo, UNTESTED, demoCodeExport.lines(DemoPacks.ADMIN, ref, accounts::as, done));
         demo.write();
     }
 
     /** Returns their batch. */
-    private String release(Organisation brand, DemoGoodsJourney.ChainWait done) {
+    private BatchRef release(Organisation brand, DemoGoodsJourney.ChainWait done) {
         ownRules.publish(brand.id(), "pump-rules.json", done);
         silent.partner(brand.id(), DEALER, "DE", PartnerDetails.NONE, done);
-        String pump = products.product(brand, 9, "Process pump P24", Map.of("x.test-bar", "24"), done)
+        ProductId pump = products.product(brand, 9, "Process pump P24", Map.of("x.test-bar", "24"), done)
                 .id();
-        String ref = DemoGoodsJourney.order(codeOrderService, brand.id(), pump, PUMPS, done);
+        BatchRef ref = DemoGoodsJourney.order(codeOrderService, brand.id(), pump, PUMPS, done);
         DemoGoodsJourney.move(
                 brand.id(),
                 movementService.record(new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, PUMPS - 1), WORKS)),

@@ -8,6 +8,8 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -42,8 +44,8 @@ class DemoSilentPartner {
     }
 
     /** Call it as the brand's administrator. */
-    void supply(OrganisationId brand, String ref, DemoGoodsJourney.ChainWait done) {
-        String party = partner(brand, NAME, "ES", PartnerDetails.NONE, done);
+    void supply(OrganisationId brand, BatchRef ref, DemoGoodsJourney.ChainWait done) {
+        PartyId party = partner(brand, NAME, "ES", PartnerDetails.NONE, done);
         deliver(
                 brand,
                 party,
@@ -57,7 +59,7 @@ class DemoSilentPartner {
     }
 
     /** The party of such a distributor, which is admitted unless it is there. */
-    String partner(
+    PartyId partner(
             OrganisationId brand, String name, String places, PartnerDetails details, DemoGoodsJourney.ChainWait done) {
         return partnerLookup.all(brand).stream()
                 .filter(known -> known.name().equals(name))
@@ -69,15 +71,15 @@ class DemoSilentPartner {
     /** Ships goods of this batch, and confirms their delivery. */
     void deliver(
             OrganisationId brand,
-            String party,
-            String ref,
+            PartyId party,
+            BatchRef ref,
             ShipGoodsCommand shipment,
             DemoGoodsJourney.ChainWait done) {
         DemoGoodsJourney.move(brand, movementService.record(shipment), done);
         done.until(() -> deliveryConfirmationService.confirm(party, ref).orElse(0L) > 0);
     }
 
-    private String admit(
+    private PartyId admit(
             OrganisationId brand, String name, String places, PartnerDetails details, DemoGoodsJourney.ChainWait done) {
         PartnerAdmissionService.Outcome outcome = partnerAdmissionService.admit(
                 "",

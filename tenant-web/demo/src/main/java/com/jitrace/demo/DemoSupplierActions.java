@@ -4,6 +4,8 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.SupplierCodeOrderService;
 import com.jitrace.app.supply.registration.PartRegistrationService;
@@ -24,7 +26,7 @@ public class DemoSupplierActions {
     private static final int CODE_COLUMN = 2;
 
     /** The supplier, its party, and the party to which it ships. */
-    record Way(OrganisationId supplier, String supplierParty, String brandParty) {}
+    record Way(OrganisationId supplier, PartyId supplierParty, PartyId brandParty) {}
 
     private final SupplierCodeOrderService supplierCodeOrderService;
     private final PartRegistrationService partRegistrationService;
@@ -47,7 +49,7 @@ public class DemoSupplierActions {
      * @return the columns of their codes: item, gtin, code, link
      */
     List<String[]> deliver(
-            Way way, String product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
+            Way way, ProductId product, List<String> measured, int pieces, DemoGoodsJourney.ChainWait done) {
         if (!(supplierCodeOrderService.draw(way.supplierParty(), product, pieces)
                 instanceof SupplierCodeOrderService.Drawn drawn)) {
             throw new IllegalStateException("the demo's supplier may not draw codes of " + product);

@@ -1,6 +1,7 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,9 +27,10 @@ class DemoSupplierAgreements {
     }
 
     /** Returns the party to which the maker ships. */
-    String agree(DemoTier maker, DemoTier customer, DemoGoodsJourney.ChainWait done) {
+    PartyId agree(DemoTier maker, DemoTier customer, DemoGoodsJourney.ChainWait done) {
         OrganisationId buyer = customer.brand().id();
-        String party = admission.admit(customer.login(), buyer, maker.brand().id(), AuthorisationPreset.SUPPLIER, done);
+        PartyId party =
+                admission.admit(customer.login(), buyer, maker.brand().id(), AuthorisationPreset.SUPPLIER, done);
         accounts.as(customer.login(), () -> {
             demoSupplyingBrands.buy(customer.brand(), party, maker.product(), customer.product(), done);
             return true;

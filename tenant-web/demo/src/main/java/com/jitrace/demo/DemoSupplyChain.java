@@ -1,6 +1,7 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,7 +41,7 @@ class DemoSupplyChain {
         accounts.open(demo, brand.id(), admin + "-2", Set.of(Role.BRAND_ADMIN, Role.BRAND_USER));
         String login = admin + "@demo";
         Product product = accounts.as(login, () -> demoSupplyingBrands.product(brand, 1, productName, done));
-        String ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
+        BatchRef ref = accounts.as(login, () -> goods.release(brand.id(), product, done));
         return new DemoTier(brand, login, product, ref, demoCodeExport.lines(admin, ref, accounts::as, done));
     }
 }

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.supply.assembly.BillOfMaterialView;
@@ -70,8 +72,8 @@ class DemoSupplyingBrands {
     }
 
     /** Makes a supplier's product the one part of the brand's own. */
-    void buy(Organisation brand, String supplier, Product bought, Product whole, DemoGoodsJourney.ChainWait done) {
-        String part = product(brand, 2, bought.name(), done).id();
+    void buy(Organisation brand, PartyId supplier, Product bought, Product whole, DemoGoodsJourney.ChainWait done) {
+        ProductId part = product(brand, 2, bought.name(), done).id();
         specificationService.specify(part, TracingMode.PIECE, new Specification(List.of(), List.of()));
         billOfMaterialService.save(whole.id(), List.of(new BillOfMaterialView.Line(part, 1, TracingMode.PIECE, true)));
         done.until(() -> codeAllotmentService.grant(

@@ -1,6 +1,7 @@
 package com.jitrace.demo;
 
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param rows of its items: number, GTIN, code, link
  */
-record DemoTier(Organisation brand, String login, Product product, String batch, List<String[]> rows) {
+record DemoTier(Organisation brand, String login, Product product, BatchRef batch, List<String[]> rows) {
     List<String> codes() {
         return rows.stream().map(row -> row[2]).toList();
     }

@@ -10,6 +10,8 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.link.SupplyShipment;
@@ -53,8 +55,8 @@ class DemoTierGoods {
     }
 
     /** Returns their batch. */
-    String release(OrganisationId brand, Product product, DemoGoodsJourney.ChainWait done) {
-        String ref = DemoGoodsJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
+    BatchRef release(OrganisationId brand, Product product, DemoGoodsJourney.ChainWait done) {
+        BatchRef ref = DemoGoodsJourney.order(codeOrderService, brand, product.id(), ITEMS, done);
         DemoGoodsJourney.move(
                 brand,
                 movementService.record(new ReleaseGoodsCommand(
@@ -68,7 +70,7 @@ class DemoTierGoods {
         return ref;
     }
 
-    RecordingResult supply(List<String> codes, String customerParty) {
+    RecordingResult supply(List<String> codes, PartyId customerParty) {
         return movementService.record(new ShipGoodsCommand(
                 new GoodsSelection.Codes(codes.subList(0, SUPPLIED)), customerParty, Optional.of(WORKS)));
     }
@@ -113,7 +115,7 @@ class DemoTierGoods {
      * Each tier has labels of its own, because a customer knows its supplier's too. So has each batch, because a start that was interrupted
      * may have left a lot on hold.
      */
-    private static String lot(Product product, String batch, int number) {
+    private static String lot(Product product, BatchRef batch, int number) {
         return product.name().substring(0, 3).toUpperCase(Locale.ROOT) + "-10" + number + "-" + batch;
     }
 }

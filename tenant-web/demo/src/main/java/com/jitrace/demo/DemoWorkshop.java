@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PartSwapRecorder;
@@ -45,7 +46,7 @@ class DemoWorkshop {
 
     void swap(DemoFile demo, OrganisationId brand, String brandLogin, Swap swap, DemoGoodsJourney.ChainWait done) {
         OrganisationId workshop = admission.registerPartner("Example Bike Workshop");
-        String party = admission.admit(brandLogin, brand, workshop, AuthorisationPreset.WORKSHOP, done);
+        PartyId party = admission.admit(brandLogin, brand, workshop, AuthorisationPreset.WORKSHOP, done);
         accounts.open(demo, workshop, "workshop", Set.of(Role.DISTRIBUTOR));
         GoodsSelection spare = new GoodsSelection.Codes(List.of(swap.newBattery()));
         DemoGoodsJourney.move(

@@ -1,8 +1,11 @@
 package com.jitrace.app;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.rules.CompiledClasses;
@@ -10,10 +13,12 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.lang.ArchCondition;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import java.io.IOException;
@@ -85,6 +90,19 @@ class DataAccessTest {
         assertThat(members)
                 .as("make these private to the class that runs the statement, or return records")
                 .isEmpty();
+    }
+
+    /** JSON-B would store an id as an object, where stored events and their readers have a text. */
+    @Test
+    void eventsHaveTheTextOfAnId() {
+        fields().that()
+                .areDeclaredInClassesThat()
+                .implement(DomainEvent.class)
+                .should(ArchCondition.from(DescribedPredicate.describe(
+                        "have no id type",
+                        (JavaField field) -> field.getAllInvolvedRawTypes().stream()
+                                .noneMatch(type -> type.isAssignableTo(Identifier.class)))))
+                .check(BUILT);
     }
 
     private static boolean involvesSql(JavaType type) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -82,14 +83,14 @@ public class AdmissionService {
         if (proposalService.foundingStands(home)) {
             return Optional.empty();
         }
-        String party = organisationDirectory.party(home, home, "operator").id();
+        PartyId party = organisationDirectory.party(home, home, "operator").id();
         PartyKey key = partyKey(home, home, party);
         return Optional.of(proposalService.propose(
                 GovernanceProposal.Kind.OPERATOR,
                 name,
                 List.of(new com.jitrace.chain.entry.NewPartyStatement(
                         List.of(),
-                        party,
+                        party.value(),
                         "operator",
                         Optional.of(name),
                         Optional.empty(),
@@ -109,18 +110,18 @@ public class AdmissionService {
         foundOperator(unitOfWork.user().organisationName());
         proposalService.abandonedBrands().forEach(organisationDirectory::discardPrepared);
         OrganisationId id = partner.orElseGet(organisationDirectory::prepare);
-        String party = unitOfWork.newId();
+        PartyId party = new PartyId(unitOfWork.newId());
         PartyKey key = partyKey(id, id, party);
         List<String> prefixes = brand.prefixes().isBlank()
                 ? List.of()
                 : Arrays.stream(brand.prefixes().split(" ")).sorted().toList();
         List<GovernanceStatement> statements = List.of(
                 com.jitrace.chain.entry.NewPartyStatement.brand(
-                        party, brand.name(), prefixes, key.keyId(), base64(key)),
+                        party.value(), brand.name(), prefixes, key.keyId(), base64(key)),
                 licence(party, grant));
         CanonicalJson content = CanonicalJson.EMPTY
                 .with("organisation", id.value())
-                .with("party", party)
+                .with("party", party.value())
                 .with("name", brand.name())
                 .with("domain", brand.domain())
                 .with("prefixes", brand.prefixes())
@@ -138,7 +139,7 @@ public class AdmissionService {
     /** Proposes another licence for a brand. */
     public ProposalService.Stands grantLicence(OrganisationId brand, Grant grant) {
         Organisation known = known(brand, Organisation.Kind.BRAND);
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         foundOperator(unitOfWork.user().organisationName());
         return proposalService.propose(
                 GovernanceProposal.Kind.LICENCE,
@@ -156,7 +157,7 @@ public class AdmissionService {
         }
         foundOperator(unitOfWork.user().organisationName());
         String party = unitOfWork.newId();
-        PartyKey key = partyKey(partner, brand, party);
+        PartyKey key = partyKey(partner, brand, new PartyId(party));
         SignedInUser operator = unitOfWork.user();
         String nameCommit = databases.inTransaction(
                 operator.organisation(),
@@ -185,12 +186,13 @@ public class AdmissionService {
                 .orElseThrow(() -> new IllegalArgumentException("there is no such " + kinds[0]));
     }
 
-    private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, String party) {
+    private PartyKey partyKey(OrganisationId organisation, OrganisationId tenant, PartyId party) {
         return databases.inTransaction(organisation, () -> keyring.partyKey(organisation, party, tenant));
     }
 
-    private CodeLicenceStatement licence(String brandParty, Grant grant) {
-        return new CodeLicenceStatement(List.of(), unitOfWork.newId(), brandParty, grant.codes(), grant.until());
+    private CodeLicenceStatement licence(PartyId brandParty, Grant grant) {
+        return new CodeLicenceStatement(
+                List.of(), unitOfWork.newId(), brandParty.value(), grant.codes(), grant.until());
     }
 
     private static String base64(PartyKey key) {

@@ -3,6 +3,7 @@ package com.jitrace.app.governance;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -72,13 +73,13 @@ public class AuthorisationService {
     }
 
     /** Authorises a partner, which is a new offer after an end; returns the id of the row in the brand's outbox. */
-    public long authorise(String partnerParty, Scope scope) {
+    public long authorise(PartyId partnerParty, Scope scope) {
         SignedInUser admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
         List<String> regions = TerritoryInput.regionsOf(scope.regions());
         AuthoriseStatement statement = new AuthoriseStatement(
                 unitOfWork.newId(),
-                partnerParty,
+                partnerParty.value(),
                 scope.products().stream().sorted().toList(),
                 scope.acts().contains(AuthorisableAct.AUTHORISE) ? AreaHierarchy.withParts(regions) : regions,
                 scope.acts().stream()
@@ -89,7 +90,7 @@ public class AuthorisationService {
                 Optional.empty());
         territories.narrow(brand, statement, scope.regions());
         partnershipService.offerAgain(brand, partnerParty);
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         return unitOfWork.inTransaction(() -> outbox.add(brand, party, "authorise", admin, List.of(statement)));
     }
 
@@ -97,7 +98,7 @@ public class AuthorisationService {
     public long revoke(String authorisation) {
         SignedInUser admin = unitOfWork.user();
         OrganisationId brand = admin.organisation();
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         boolean powers = rules.haveBrandPowers();
         return unitOfWork.inTransaction(
                 () -> revocations(powers ? readModelQueries.authorisations() : List.of(), authorisation).stream()
@@ -123,7 +124,7 @@ public class AuthorisationService {
     }
 
     /** Returns the authorisations of one partner, and none for a party that is no partner of this brand. */
-    public List<CertifiedAuthorisation> of(String party) {
+    public List<CertifiedAuthorisation> of(PartyId party) {
         return unitOfWork.readOnly(() ->
                 partnershipRepository.name(party).isPresent() ? readModelQueries.authorisationsOf(party) : List.of());
     }

@@ -1,9 +1,9 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -112,9 +112,9 @@ public class PartnerAdmissionRequestCreator {
     }
 
     /** A new link for the first account of a partner that the signed-in organisation created; empty once that has an account. */
-    public Optional<String> renewLink(String party) {
+    public Optional<String> renewLink(PartyId party) {
         return organisationDirectory
-                .partyById(AsciiColumn.searchValue(party))
+                .partyById(party)
                 .flatMap(found -> invitationService.renewFirst(found.organisation(), unitOfWork.user()));
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -79,7 +80,7 @@ class PartnerQuota {
     /** The organisations whose last authorisation has ended long enough ago. */
     Set<String> formerPartners(OrganisationId brand) {
         long before = unitOfWork.now() - COUNTED_AFTER_END.toMillis();
-        Map<String, Long> ends = databases.readOnly(brand, readModelQueries::authorisations).stream()
+        Map<PartyId, Long> ends = databases.readOnly(brand, readModelQueries::authorisations).stream()
                 .collect(Collectors.toMap(
                         CertifiedAuthorisation::toParty,
                         one -> one.revoked() ? one.revokedAt() : one.until(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -35,16 +36,16 @@ public class PartnerVisibilityService {
     }
 
     /** Sets the partners that one partner can see; false when one of them is no partner of this brand. */
-    public boolean show(String partyId, Set<String> others) {
+    public boolean show(PartyId partyId, Set<String> others) {
         return databases.inTransaction(user.required().organisation(), () -> {
             Set<String> known = partnershipRepository.ids();
-            if (!known.contains(partyId) || !known.containsAll(others) || others.contains(partyId)) {
+            if (!known.contains(partyId.value()) || !known.containsAll(others) || others.contains(partyId.value())) {
                 return false;
             }
             partnershipRepository.deleteVisiblePartners(partyId);
             for (String other : others) {
-                partnershipRepository.insert(
-                        new PartnerVisibilityGrant(new PartnerVisibilityGrant.Id(partyId, other), clock.millis()));
+                partnershipRepository.insert(new PartnerVisibilityGrant(
+                        new PartnerVisibilityGrant.Id(partyId.value(), other), clock.millis()));
             }
             return true;
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Invitee;
@@ -55,14 +56,15 @@ class ProposalExecution {
                             content.text("prefixes"),
                             content.text("provedBy"),
                             content.whole("provedAt")),
-                    content.text("party"));
+                    new PartyId(content.text("party")));
             brandApplicationWorkflow.handOverProducts(content);
             accountService.makeBrandAdministrators(new OrganisationId(content.text("organisation")));
         } else if (proposal.kind() == GovernanceProposal.Kind.PARTNER) {
             OrganisationId brand = new OrganisationId(content.text("brand"));
             OrganisationId partner = new OrganisationId(content.text("partner"));
-            organisationDirectory.party(partner, brand, "partner", content.text("party"));
-            partnerLookup.add(brand, content.text("party"), content.text("name"), "", clock.millis());
+            organisationDirectory.party(partner, brand, "partner", new PartyId(content.text("party")));
+            partnerLookup.add(
+                    brand, new PartyId(content.text("party")), content.text("name"), PartyId.NONE, clock.millis());
         }
     }
 

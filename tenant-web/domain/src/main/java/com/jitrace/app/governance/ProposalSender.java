@@ -1,5 +1,6 @@
 package com.jitrace.app.governance;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -110,7 +111,7 @@ class ProposalSender {
         }
     }
 
-    private String operatorParty() {
+    private PartyId operatorParty() {
         return organisationKeyRepository.partyKeys().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the operator has no party yet"))

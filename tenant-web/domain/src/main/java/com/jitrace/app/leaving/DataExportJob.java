@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeExportJob;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -86,7 +87,7 @@ class DataExportJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         OrganisationId own = run.organisation();
-        List<String> batches = run.parameters().whole("codes") == 1
+        List<BatchRef> batches = run.parameters().whole("codes") == 1
                 ? databases.inTransaction(own, dataExportQueries::certifiedBatches)
                 : List.of();
         long siteCodes = run.parameters().optionalWhole("site").isPresent()
@@ -104,8 +105,8 @@ class DataExportJob implements JobHandler {
                 tableExportQueries.write(own, zip, table);
                 zip.stepDone();
             }
-            Set<String> adopted = databases.readOnly(own, adoptedBatchQueries::batches);
-            for (String ref : batches) {
+            Set<BatchRef> adopted = databases.readOnly(own, adoptedBatchQueries::batches);
+            for (BatchRef ref : batches) {
                 if (adopted.contains(ref)) {
                     codeExportJob.writeSerials(run, ref, zip.file("serials/" + ref + ".txt"), zip::alive);
                 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.leaving;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.sync.readmodel.IssuedCodeQueries;
@@ -65,10 +66,10 @@ class DataExportQueries {
                 .findFirst();
     }
 
-    List<String> certifiedBatches() {
+    List<BatchRef> certifiedBatches() {
         return Sql.of(
                         "SELECT c.ref FROM code_batch c JOIN (?) b ON b.ref = c.ref ORDER BY c.ref",
                         IssuedCodeQueries.certifiedBatches())
-                .texts(session);
+                .ids(session, BatchRef::new);
     }
 }

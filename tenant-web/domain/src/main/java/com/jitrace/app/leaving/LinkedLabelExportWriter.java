@@ -71,7 +71,7 @@ class LinkedLabelExportWriter {
                 ",",
                 link.hash(),
                 gtin,
-                link.ref(),
+                link.ref().value(),
                 String.valueOf(link.index()),
                 link.kind().name());
     }

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -58,9 +59,9 @@ class StaticSiteWriter {
         this.dataExportQueries = dataExportQueries;
     }
 
-    void write(OrganisationId brand, List<String> batches, ExportZip zip) throws IOException, InterruptedException {
+    void write(OrganisationId brand, List<BatchRef> batches, ExportZip zip) throws IOException, InterruptedException {
         Set<PassportSchema> schemas = new HashSet<>();
-        for (String ref : batches) {
+        for (BatchRef ref : batches) {
             int count = itemCodeAccessService.findBatch(ref).orElseThrow().batchCount();
             RevealedCodes codes = itemCodeAccessService
                     .open(brand, CodePurpose.APPROVED_FILE, ref, count)

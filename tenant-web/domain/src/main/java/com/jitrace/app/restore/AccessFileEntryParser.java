@@ -1,6 +1,7 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.RecallScope;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Turns the access file's lines {@code RECALL} and {@code REVOKE}, which the package {@code launcher.backup} describes, into statements. */
 final class AccessFileEntryParser {
-    private record Recall(String author, long time, String reason, String document) {
+    private record Recall(PartyId author, long time, String reason, String document) {
         EntryLostInRestore of(RecallScope scope) {
             return entry(
                     author,
@@ -42,10 +43,13 @@ final class AccessFileEntryParser {
                     .toList();
             if (words.getFirst().equals("REVOKE")) {
                 entries.add(entry(
-                        words.get(1), Long.parseLong(words.get(2)), new RevokeAuthorisationStatement(words.get(3))));
+                        new PartyId(words.get(1)),
+                        Long.parseLong(words.get(2)),
+                        new RevokeAuthorisationStatement(words.get(3))));
                 continue;
             }
-            Recall recall = new Recall(words.get(1), Long.parseLong(words.get(2)), words.get(3), words.get(4));
+            Recall recall =
+                    new Recall(new PartyId(words.get(1)), Long.parseLong(words.get(2)), words.get(3), words.get(4));
             String target = words.get(6);
             switch (words.get(5)) {
                 case "product" -> entries.add(recall.of(new RecallScope.OfProduct(target)));
@@ -65,7 +69,7 @@ final class AccessFileEntryParser {
         return entries;
     }
 
-    private static EntryLostInRestore entry(String author, long time, Statement statement) {
+    private static EntryLostInRestore entry(PartyId author, long time, Statement statement) {
         return new EntryLostInRestore(time, author, statement.type(), 1, Optional.of(statement));
     }
 }

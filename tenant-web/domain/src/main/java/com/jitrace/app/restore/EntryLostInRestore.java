@@ -1,6 +1,7 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreDataGap;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.IssueCodesStatement;
 import com.jitrace.chain.entry.LiftRecallStatement;
@@ -16,7 +17,7 @@ import java.util.Set;
  * @param time of its block, or of the last one's, in milliseconds since 1970
  * @param statement empty for counted entries
  */
-record EntryLostInRestore(long time, String author, String type, long count, Optional<Statement> statement) {
+record EntryLostInRestore(long time, PartyId author, String type, long count, Optional<Statement> statement) {
     private static final Set<String> NEED_DATABASE = Set.of("product", "lot", "party", "admit", "note");
 
     static EntryLostInRestore parse(String line) {
@@ -24,7 +25,7 @@ record EntryLostInRestore(long time, String author, String type, long count, Opt
         String type = json.text("type");
         return new EntryLostInRestore(
                 json.whole("time"),
-                json.text("author"),
+                new PartyId(json.text("author")),
                 type,
                 json.whole("count"),
                 json.get("body").map(body -> Statement.parse(type, (CanonicalJson) body)));

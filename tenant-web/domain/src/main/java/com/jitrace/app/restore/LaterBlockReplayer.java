@@ -3,6 +3,8 @@ package com.jitrace.app.restore;
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.goods.catalogue.CatalogueRestorer;
 import com.jitrace.app.goods.code.CodeIssueJob;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -102,18 +104,19 @@ class LaterBlockReplayer {
     private final class Recovery {
         private final Set<String> incomplete = new HashSet<>();
         private final Set<String> productsWithAnchor = new HashSet<>();
-        private final Map<String, Optional<OrganisationId>> authors = new HashMap<>();
+        private final Map<PartyId, Optional<OrganisationId>> authors = new HashMap<>();
         private final Map<OrganisationId, List<OpenDecision>> open = new HashMap<>();
 
         void read(Certified certified) {
-            String party = certified.batch().author();
+            PartyId party = new PartyId(certified.batch().author());
             // empty for an organisation that is younger than the backup
             Optional<OrganisationId> author = authors.computeIfAbsent(
                     party, id -> organisationDirectory.partyById(id).map(Party::organisation));
             author.ifPresent(organisation -> finishDecisions(organisation, certified));
             for (Statement statement : certified.batch().statements()) {
                 if (statement instanceof ProductStatement product && incomplete.add(product.product())) {
-                    author.ifPresent(brand -> catalogueRestorer.recover(brand, party, product.product()));
+                    author.ifPresent(
+                            brand -> catalogueRestorer.recover(brand, party, new ProductId(product.product())));
                 } else if (statement instanceof IssueCodesStatement issue
                         && !(author.isPresent() && codeIssueJob.recover(author.get(), certified, issue))) {
                     incomplete.add(issue.batch());
@@ -129,7 +132,9 @@ class LaterBlockReplayer {
                     productsWithAnchor.add(lot.product());
                 } else if (statement instanceof IssueCodesStatement issue
                         && productsWithAnchor.remove(issue.product())) {
-                    catalogueRestorer.gtinOf(brand, issue.product()).ifPresent(incomplete::add);
+                    catalogueRestorer
+                            .gtinOf(brand, new ProductId(issue.product()))
+                            .ifPresent(incomplete::add);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package com.jitrace.app.restore;
 
 import com.jitrace.app.consumer.availability.RestoreDataGap;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.recall.LostRecallRestorer;
@@ -48,7 +49,7 @@ class LostEntryRecorder {
     }
 
     /** @param owners the organisation of each party whose entries this one may see */
-    void takeIn(OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
+    void takeIn(OrganisationId organisation, PendingRestore restore, Map<PartyId, String> owners, RestoreDataGap gap) {
         Set<EntryLostInRestore> ofNewerChain = Set.copyOf(restore.entries());
         List<EntryLostInRestore> entries = Stream.concat(
                         restore.entries().stream(),
@@ -72,7 +73,8 @@ class LostEntryRecorder {
                     entry.count(),
                     entry.statement()
                             .map(lost -> subject(lost))
-                            .orElseGet(() -> partnershipRepository.partnerName(entry.author())),
+                            .orElseGet(() -> partnershipRepository.partnerName(
+                                    entry.author().value())),
                     entry.statement()
                             .map(lost -> lost instanceof RevokeAuthorisationStatement revoke ? revoke.auth() : "")
                             .orElse(""),

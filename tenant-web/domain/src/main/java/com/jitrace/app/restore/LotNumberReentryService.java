@@ -9,6 +9,7 @@ import com.jitrace.app.goods.movement.command.NameLotCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -57,20 +58,20 @@ public class LotNumberReentryService {
         if (ranges.isEmpty()) {
             return List.of(FieldFault.of("", "restore.lot-done"));
         }
-        String product = ranges.getFirst().productId();
+        ProductId product = ranges.getFirst().productId();
         Optional<FieldFault> fault = expiryFault(product, form);
         if (fault.isPresent()) {
             return List.of(fault.get());
         }
         Map<String, String> days = form.expires().isBlank() ? Map.of() : Map.of(LotForm.EXPIRES, form.expires());
-        return switch (lotService.save(new LotForm(product, form.label(), days))) {
+        return switch (lotService.save(new LotForm(product.value(), form.label(), days))) {
             case SaveResult.NotStored refused -> refused.faults();
             case SaveResult.Stored stored -> assign(ranges, form.label());
         };
     }
 
     /** A forgotten expiry would turn expired items green, and a wrong label must not change the expiry of another lot. */
-    private Optional<FieldFault> expiryFault(String product, Form form) {
+    private Optional<FieldFault> expiryFault(ProductId product, Form form) {
         Optional<LocalDate> known = unitOfWork.inTransaction(() -> lotRepository
                 .find(product, form.label())
                 .flatMap(lot -> lot.days().expires()));

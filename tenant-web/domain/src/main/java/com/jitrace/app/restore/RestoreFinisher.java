@@ -3,6 +3,7 @@ package com.jitrace.app.restore;
 import com.jitrace.app.consumer.availability.RestoreDataGap;
 import com.jitrace.app.consumer.availability.RestoreGapRepository;
 import com.jitrace.app.consumer.message.OwnersRecordsLostEvent;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -137,7 +138,7 @@ public class RestoreFinisher {
     }
 
     private void inOwnDatabase(PendingRestore restore, OrganisationId organisation, RestoreDataGap gap) {
-        Map<String, String> owners =
+        Map<PartyId, String> owners =
                 databases.readOnlyControl(() -> organisationRepository.organisationsByParty(organisation));
         long now = clock.millis();
         databases.inTransaction(organisation, () -> {
@@ -158,7 +159,7 @@ public class RestoreFinisher {
 
     /** Writes the restore into the organisation's own database. Returns false if an interrupted start or another web node has written it. */
     private boolean record(
-            OrganisationId organisation, PendingRestore restore, Map<String, String> owners, RestoreDataGap gap) {
+            OrganisationId organisation, PendingRestore restore, Map<PartyId, String> owners, RestoreDataGap gap) {
         if (restoreRepository.lockReview(restore.restoredAt())) {
             return false;
         }

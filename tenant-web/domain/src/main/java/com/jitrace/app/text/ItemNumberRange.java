@@ -1,5 +1,6 @@
 package com.jitrace.app.text;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  * @param first counted from 0
  * @param last included, counted from 0
  */
-public record ItemNumberRange(String ref, int first, int last) {
+public record ItemNumberRange(BatchRef ref, int first, int last) {
     private static final String NUMBER = "([0-9]{1,8}|[0-9]{1,2}(?:,[0-9]{3}){1,2}|[0-9]{3},[0-9]{3})";
     private static final Pattern OF_PROGRAMS = Pattern.compile("(?i)([0-9A-Z]{5})/([0-9]{1,8})(?:-([0-9]{1,8}))?");
     private static final Pattern OF_PEOPLE = Pattern.compile(
@@ -33,7 +34,7 @@ public record ItemNumberRange(String ref, int first, int last) {
         int last = items.group(3) == null ? first : number(items.group(3)) - from;
         return first < 0 || last < first
                 ? Optional.empty()
-                : Optional.of(new ItemNumberRange(items.group(1).toUpperCase(Locale.ROOT), first, last));
+                : Optional.of(new ItemNumberRange(new BatchRef(items.group(1).toUpperCase(Locale.ROOT)), first, last));
     }
 
     private static int number(String digits) {
@@ -48,7 +49,7 @@ public record ItemNumberRange(String ref, int first, int last) {
                 .collect(Collectors.joining(", "));
     }
 
-    public static ItemNumberRange of(String ref, IndexSpan span) {
+    public static ItemNumberRange of(BatchRef ref, IndexSpan span) {
         return new ItemNumberRange(ref, span.first(), span.last());
     }
 
@@ -60,7 +61,7 @@ public record ItemNumberRange(String ref, int first, int last) {
         return span().count();
     }
 
-    public boolean contains(String batch, int index) {
+    public boolean contains(BatchRef batch, int index) {
         return ref.equals(batch) && span().contains(index);
     }
 
@@ -78,6 +79,6 @@ public record ItemNumberRange(String ref, int first, int last) {
     }
 
     public String in(Texts texts) {
-        return texts.say(isOne() ? "goods.named-item" : "goods.named-items", ref, first + 1L, last + 1L);
+        return texts.say(isOne() ? "goods.named-item" : "goods.named-items", ref.value(), first + 1L, last + 1L);
     }
 }

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -48,9 +49,9 @@ class BetweenOrganisationsIT {
     void goodsGoOnlyToThoseWhomTheBrandLetsThePartnerSee() {
         WINE.ship(WINE.items(0, 0));
         WINE.receive(WINE.items(0, 0));
-        String unseen =
+        PartyId unseen =
                 TestOrganisation.partner(APPLICATION, "Unseen", WINE.brand()).party(WINE.brand());
-        for (String to : List.of(RIVAL.party(RIVAL), unseen, "0".repeat(32))) {
+        for (PartyId to : List.of(RIVAL.party(RIVAL), unseen, new PartyId("0".repeat(32)))) {
             assertThat(ship(to)).isEqualTo(REFUSED);
         }
         MovementImportService movementImportService = APPLICATION.the(MovementImportService.class);
@@ -78,7 +79,7 @@ class BetweenOrganisationsIT {
                         WINE.shop().party(WINE.brand()),
                         new AuthorisationService.Scope(
                                 Set.of(AuthorisableAct.PACK),
-                                Set.of(WINE.product()),
+                                Set.of(WINE.product().value()),
                                 Set.of("*"),
                                 now,
                                 now + 3_600_000)));
@@ -102,7 +103,7 @@ class BetweenOrganisationsIT {
         assertThat(found).contains(own.unit().orElseThrow().id());
     }
 
-    private static RecordingResult ship(String to) {
+    private static RecordingResult ship(PartyId to) {
         return WINE.asShop(() -> APPLICATION
                 .the(MovementService.class)
                 .record(new ShipGoodsCommand(WINE.items(0, 0), to, Optional.of(TestChannel.HAMBURG))));

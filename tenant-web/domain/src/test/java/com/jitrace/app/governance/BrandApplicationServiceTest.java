@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.MinimalProductForm;
 import com.jitrace.app.governance.tier.PartnershipOfferService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
@@ -60,7 +61,7 @@ class BrandApplicationServiceTest {
     @Test
     void aPartnerBecomesABrandWithItsPeopleAndPartnerships() {
         TestOrganisation partner = TestOrganisation.partner(APPLICATION, "Growing Trader", BRAND);
-        String party = partner.party(BRAND);
+        PartyId party = partner.party(BRAND);
         BrandApplicationForm wish =
                 new BrandApplicationForm("Grown Ltd", "", "Grown", "applying.example", "4711082", "", "", 10);
         Supplier<BrandApplicationService.Outcome> apply = () -> partner.as(

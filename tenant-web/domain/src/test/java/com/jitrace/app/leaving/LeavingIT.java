@@ -16,6 +16,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
@@ -156,7 +157,7 @@ class LeavingIT {
                 () -> APPLICATION
                         .the(MovementService.class)
                         .record(new ReleaseGoodsCommand(
-                                new GoodsSelection.Range(ref, 0, 0), "L-1", Optional.empty()))));
+                                new GoodsSelection.Range(new BatchRef(ref), 0, 0), "L-1", Optional.empty()))));
         String login = accountService.login(brand.person(Role.BRAND_USER).accountId());
         String key = APPLICATION.the(ApiKeyIssuer.class).issue(login, "line", Duration.ofDays(300));
         ProblemReport.Subject subject = new ProblemReport.Subject(brand.gtin(1), code(ref), "OPEN");

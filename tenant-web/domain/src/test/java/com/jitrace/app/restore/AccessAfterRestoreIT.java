@@ -12,6 +12,7 @@ import com.jitrace.app.exchange.webhook.WebhookService;
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.governance.support.SupportGrantService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.AccountService;
@@ -280,7 +281,7 @@ class AccessAfterRestoreIT extends RestoreFixture {
         CodeDownloadService codeDownloadService = APPLICATION.the(CodeDownloadService.class);
         String ref = brand.codes(brand.product("Listed"), 1);
         CodeExportService.Asked asked = (CodeExportService.Asked)
-                asAdmin(() -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
+                asAdmin(() -> APPLICATION.the(CodeExportService.class).askForAll(new BatchRef(ref), "csv"));
         APPLICATION.as(
                 brand.anotherPerson(Role.BRAND_ADMIN),
                 () -> APPLICATION

@@ -9,6 +9,7 @@ import com.jitrace.app.exchange.route.IntegrationRouteControlService;
 import com.jitrace.app.exchange.route.IntegrationRouteForm;
 import com.jitrace.app.exchange.route.IntegrationRouteService;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -104,7 +105,7 @@ class RestoreIT extends RestoreFixture {
 
     @Test
     void recallsAndRevocationsOfANewerChainAreRecordedAgainOnceThoughTheStartIsInterrupted() throws SQLException {
-        String product = brand.product("Brut");
+        ProductId product = brand.product("Brut");
         String ref = brand.codes(product, 2);
         TestOrganisation shop = TestOrganisation.partner(APPLICATION, "Dismissed", brand);
         AuthorisationService authorisationService = APPLICATION.the(AuthorisationService.class);
@@ -121,15 +122,15 @@ class RestoreIT extends RestoreFixture {
         RecallScope first = new RecallScope.OfItems(List.of(new BatchItems(ref, IndexRanges.of(0, 0))));
         ChainEntryListing newer = new ChainEntryListing();
         newer.add(block(
-                brand.party(brand),
+                brand.party(brand).value(),
                 recall(first),
-                recall(new RecallScope.OfProduct(product)),
-                new LiftRecallStatement(new RecallScope.OfProduct(product), Optional.empty(), Optional.empty()),
+                recall(new RecallScope.OfProduct(product.value())),
+                new LiftRecallStatement(new RecallScope.OfProduct(product.value()), Optional.empty(), Optional.empty()),
                 recall(new RecallScope.OfLot("b".repeat(32))),
                 new RevokeAuthorisationStatement(
                         asAdmin(authorisationService::all).getFirst().id())));
         Statement receipt = new ReceiveStatement(EventGoods.items(ref, IndexRanges.of(1, 1)), EventDetails.none());
-        newer.add(block(shop.party(brand), receipt, receipt));
+        newer.add(block(shop.party(brand).value(), receipt, receipt));
         newer.add(block("c".repeat(32), receipt));
 
         OrganisationId unreachable = OrganisationId.random(new SecureRandom());

@@ -13,6 +13,9 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.packing.SsccService;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.supply.receiving.PartHoldService;
 import com.jitrace.app.testing.TestChannel;
@@ -48,7 +51,8 @@ class StopsAfterRestoreIT extends RestoreFixture {
         List<String> dump = dumpOfRows();
         long height = chain.head().height();
 
-        asAdmin(() -> partHoldService.hold(PartHold.Target.ofItems(goods.ref(), 0, 0), "glass in the bottle"));
+        asAdmin(() ->
+                partHoldService.hold(PartHold.Target.ofItems(new BatchRef(goods.ref()), 0, 0), "glass in the bottle"));
         mark(goods, 1, GoodsMarkKind.STOLEN);
         asAdmin(() ->
                 APPLICATION.the(CaseDecisionService.class).mark(goods.code(2), CodeCopyMark.COPIED, "seen twice"));
@@ -119,8 +123,10 @@ class StopsAfterRestoreIT extends RestoreFixture {
         assertThat(states(recalled).subList(0, 3)).containsOnly(VerdictState.RECALLED);
         assertThat(states(recalled).subList(3, 5)).doesNotContain(VerdictState.RECALLED);
         assertThat(verdict(recalled, 0).recall().orElseThrow().toString()).contains("Bring it back");
-        assertThat(asAdmin(() -> partHoldService.everOn("", held.ref(), 2))).hasSize(1);
-        assertThat(asAdmin(() -> partHoldService.everOn("", held.ref(), 3))).isEmpty();
+        assertThat(asAdmin(() -> partHoldService.everOn("", new BatchRef(held.ref()), 2)))
+                .hasSize(1);
+        assertThat(asAdmin(() -> partHoldService.everOn("", new BatchRef(held.ref()), 3)))
+                .isEmpty();
         assertThat(asAdmin(APPLICATION.the(AuthorisationService.class)::all))
                 .noneMatch(one -> one.lasts(APPLICATION.clock().millis()));
     }
@@ -164,7 +170,8 @@ class StopsAfterRestoreIT extends RestoreFixture {
 
     private String authorisedShop() {
         AuthorisationService authorisationService = APPLICATION.the(AuthorisationService.class);
-        String party = TestOrganisation.partner(APPLICATION, "Dismissed", brand).party(brand);
+        PartyId party =
+                TestOrganisation.partner(APPLICATION, "Dismissed", brand).party(brand);
         long now = APPLICATION.clock().millis();
         asAdmin(() -> authorisationService.authorise(
                 party,
@@ -179,7 +186,7 @@ class StopsAfterRestoreIT extends RestoreFixture {
     }
 
     private TestChannel ordered(String name) {
-        String product = brand.product(name);
+        ProductId product = brand.product(name);
         return new TestChannel(brand, brand, product, brand.codes(product, 5));
     }
 

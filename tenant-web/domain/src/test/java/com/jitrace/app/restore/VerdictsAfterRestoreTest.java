@@ -24,6 +24,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.restore.LotNumberReentryService.Form;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -57,7 +58,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     @Test
     void codesSalesOwnersAndTheftsOfANewerChainStand() throws Exception {
-        String product = brand.product("Known");
+        ProductId product = brand.product("Known");
         TestChannel known = released(product);
         TestOwner seller = OwnerScenes.registers(known.code(0));
         TestOwner robbed = OwnerScenes.registers(known.code(1));
@@ -97,7 +98,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
     void theBrandSeesTheItemsWhoseLotIsLostUntilItNamesTheLotAgain() throws Exception {
         LotsLostInRestoreService lotsLostInRestoreService = APPLICATION.the(LotsLostInRestoreService.class);
         released(brand.product("Kept"));
-        String product = brand.product("Brut");
+        ProductId product = brand.product("Brut");
         Backup saved = backUp();
         TestChannel goods = released(product);
         sell(goods, 0);
@@ -111,7 +112,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         assertThat(scanned(goods.code(2)).isGoodNews()).isFalse();
         assertThat(asAdmin(lotsLostInRestoreService::ranges))
                 .extracting(
-                        UnnamedLotQueries.Range::ref,
+                        range -> range.ref().value(),
                         UnnamedLotQueries.Range::firstIndex,
                         UnnamedLotQueries.Range::lastIndex,
                         UnnamedLotQueries.Range::lotRecalled)
@@ -139,7 +140,7 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
 
     @Test
     void aLostLotIsNamedAsAWholeAndNeverWithoutAnAnswerAboutItsExpiry() throws Exception {
-        String product = brand.product("Milk");
+        ProductId product = brand.product("Milk");
         Backup saved = backUp();
         TestChannel first = released(product);
         TestChannel second = released(product);
@@ -261,14 +262,14 @@ class VerdictsAfterRestoreTest extends RestoreFixture {
         return faults.stream().map(FieldFault::code).toList();
     }
 
-    private void saveLot(String product, String expires) {
+    private void saveLot(ProductId product, String expires) {
         asAdmin(() -> APPLICATION
                 .the(LotService.class)
-                .save(new LotForm(product, TestChannel.LOT, Map.of(LotForm.EXPIRES, expires))));
+                .save(new LotForm(product.value(), TestChannel.LOT, Map.of(LotForm.EXPIRES, expires))));
         APPLICATION.settle();
     }
 
-    private TestChannel released(String product) {
+    private TestChannel released(ProductId product) {
         TestChannel goods = new TestChannel(brand, brand, product, brand.codes(product, 5));
         TestChannel.certified(asAdmin(() -> APPLICATION
                 .the(MovementService.class)

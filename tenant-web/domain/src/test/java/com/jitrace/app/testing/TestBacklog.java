@@ -1,5 +1,6 @@
 package com.jitrace.app.testing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -28,7 +29,7 @@ public final class TestBacklog {
     /** Adds each statement as a decision of its own. */
     public static void add(OrganisationId brand, List<Statement> statements) {
         TestApplication application = TestApplication.running();
-        String party = application.the(OrganisationDirectory.class).brandParty(brand);
+        PartyId party = application.the(OrganisationDirectory.class).brandParty(brand);
         Outbox outbox = application.the(Outbox.class);
         application
                 .the(Databases.class)

@@ -11,6 +11,8 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.Duration;
@@ -19,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** A brand with 100 codes of a product, the first 60 released as a lot, and a shop that may deal in them. */
-public record TestChannel(TestOrganisation brand, TestOrganisation shop, String product, String ref) {
+public record TestChannel(TestOrganisation brand, TestOrganisation shop, ProductId product, String ref) {
     public static final PlaceInput LYON = new PlaceInput("FR-ARA", "");
     public static final PlaceInput HAMBURG = new PlaceInput("DE-HH", "");
     public static final String LOT = "L-224";
@@ -71,7 +73,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     }
 
     private static TestChannel of(String productName, TestOrganisation brand, TestOrganisation shop) {
-        String product = brand.product(productName);
+        ProductId product = brand.product(productName);
         TestChannel channel = new TestChannel(brand, shop, product, brand.codes(product, 100));
         certified(channel.asBrand(
                 () -> MOVEMENTS.record(new ReleaseGoodsCommand(channel.items(0, 59), LOT, Optional.of(LYON)))));
@@ -91,7 +93,7 @@ public record TestChannel(TestOrganisation brand, TestOrganisation shop, String 
     }
 
     public GoodsSelection.Range items(int first, int last) {
-        return new GoodsSelection.Range(ref, first, last);
+        return new GoodsSelection.Range(new BatchRef(ref), first, last);
     }
 
     public String code(int index) {

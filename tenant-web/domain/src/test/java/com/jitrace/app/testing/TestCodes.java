@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -15,7 +16,14 @@ public final class TestCodes {
     public static RevealedCodes of(String ref) {
         ItemCodeAccessService itemCodeAccessService = TestApplication.running().the(ItemCodeAccessService.class);
         return itemCodeAccessService
-                .open(itemCodeAccessService.findBatch(ref).orElseThrow().brand(), CodePurpose.APPROVED_FILE, ref, 0)
+                .open(
+                        itemCodeAccessService
+                                .findBatch(new BatchRef(ref))
+                                .orElseThrow()
+                                .brand(),
+                        CodePurpose.APPROVED_FILE,
+                        new BatchRef(ref),
+                        0)
                 .orElseThrow();
     }
 

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.governance.AdmissionService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.account.Role;
@@ -84,7 +86,7 @@ public final class TestOrganisation {
         application.settle();
         TestOrganisation partner = new TestOrganisation(application, organisation);
         for (TestOrganisation brand : brands) {
-            List<String> party = List.of(partner.party(brand));
+            List<PartyId> party = List.of(partner.party(brand));
             application.the(Databases.class).inTransaction(brand.id, () -> {
                 TestApplication.running().the(PartnershipRepository.class).setReadsCodes(party, true);
                 return true;
@@ -117,7 +119,7 @@ public final class TestOrganisation {
     }
 
     /** Its party id on the chain for that brand. */
-    public String party(TestOrganisation brand) {
+    public PartyId party(TestOrganisation brand) {
         return application
                 .the(OrganisationDirectory.class)
                 .findParty(id, brand.id, PartyScope.ANY)
@@ -136,7 +138,7 @@ public final class TestOrganisation {
     }
 
     /** Creates a product of this brand and returns its id. */
-    public String product(String productName) {
+    public ProductId product(String productName) {
         String gtin = gtin(products.incrementAndGet());
         List<String> none = List.of();
         ProductForm form =
@@ -154,14 +156,14 @@ public final class TestOrganisation {
     }
 
     /** Orders codes for a product and returns their certified batch. */
-    public String codes(String product, int count) {
+    public String codes(ProductId product, int count) {
         CodeOrderService codeOrderService = application.the(CodeOrderService.class);
         if (!(as(Role.BRAND_ADMIN, () -> codeOrderService.order(product, count))
                 instanceof CodeOrderService.Ordered ordered)) {
             throw new IllegalStateException("the codes were not ordered");
         }
         application.settle();
-        return ordered.ref();
+        return ordered.ref().value();
     }
 
     public SignedInUser person(Role role) {

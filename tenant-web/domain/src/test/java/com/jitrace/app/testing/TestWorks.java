@@ -10,6 +10,9 @@ import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -50,10 +53,10 @@ public final class TestWorks {
     public final TestApplication application = TestApplication.running();
     public final TestOrganisation maker = TestOrganisation.brand(application, "Brakes");
     public final TestOrganisation supplier = TestOrganisation.partner(application, "Seals", maker);
-    public final String makerParty = maker.party(maker);
-    public final String supplierParty = supplier.party(maker);
-    public final String seal = maker.product("Seal");
-    public final String ref;
+    public final PartyId makerParty = maker.party(maker);
+    public final PartyId supplierParty = supplier.party(maker);
+    public final ProductId seal = maker.product("Seal");
+    public final BatchRef ref;
     private final List<String> codes;
 
     public TestWorks(int seals) {
@@ -80,7 +83,7 @@ public final class TestWorks {
                                         AuthorisableAct.PACK,
                                         AuthorisableAct.SHIP,
                                         AuthorisableAct.RECEIVE),
-                                Set.of(seal),
+                                Set.of(seal.value()),
                                 Set.of(area),
                                 now,
                                 now + Duration.ofDays(300).toMillis())));
@@ -93,7 +96,7 @@ public final class TestWorks {
                         supplierCodeOrderService -> supplierCodeOrderService.draw(supplierParty, seal, seals)))
                 .ref();
         application.settle();
-        codes = codes(ref, seals);
+        codes = codes(ref.value(), seals);
     }
 
     public <U, T> T admin(Class<U> useCase, Function<U, T> work) {
@@ -211,7 +214,7 @@ public final class TestWorks {
     }
 
     /** The party that has the seal in stock by the chain's own state; "" while it is on its way. */
-    public String holder(int index) {
+    public PartyId holder(int index) {
         CanonicalJson item = application
                 .the(ChainGateway.class)
                 .state("item/" + ref + "/" + index)
@@ -225,6 +228,6 @@ public final class TestWorks {
                         .state("unit." + unit)
                         .value())
                 .orElse(item);
-        return outer.optionalText("to").isPresent() ? "" : outer.text("c");
+        return new PartyId(outer.optionalText("to").isPresent() ? "" : outer.text("c"));
     }
 }

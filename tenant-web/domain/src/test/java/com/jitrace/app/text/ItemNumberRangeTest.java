@@ -2,6 +2,7 @@ package com.jitrace.app.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ItemNumberRangeTest {
         Random chance = new Random(22);
         for (int round = 0; round < 500; round++) {
             int first = chance.nextInt(CODES_IN_A_BATCH_MAX >> chance.nextInt(26));
-            ItemNumberRange items = new ItemNumberRange("7F3KQ", first, first + chance.nextInt(3) * 700);
+            ItemNumberRange items = new ItemNumberRange(new BatchRef("7F3KQ"), first, first + chance.nextInt(3) * 700);
             for (Language language : Language.CONSOLE) {
                 assertThat(ItemNumberRange.read(items.in(Texts.in(language)))).contains(items);
             }
@@ -24,8 +25,8 @@ class ItemNumberRangeTest {
     @Test
     void peopleCountFromOneAndProgramsFromZero() {
         assertThat(List.of("7F3KQ/11-19", "7f3kq 12-20", "7F3KQ 12–20", " 7F3KQ No.12 to 20 "))
-                .allSatisfy(
-                        text -> assertThat(ItemNumberRange.read(text)).contains(new ItemNumberRange("7F3KQ", 11, 19)));
+                .allSatisfy(text -> assertThat(ItemNumberRange.read(text))
+                        .contains(new ItemNumberRange(new BatchRef("7F3KQ"), 11, 19)));
         assertThat(List.of("7F3KQ 0", "7F3KQ 5-4", "7F3KQ", "7F3KQ12", "7F3KQ 1,2"))
                 .allSatisfy(text -> assertThat(ItemNumberRange.read(text)).isEmpty());
     }

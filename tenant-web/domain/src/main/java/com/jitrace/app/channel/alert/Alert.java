@@ -1,5 +1,7 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.identifier.PartyId;
+
 /**
  * A finding that waits for a person's decision, or has had it. Times are milliseconds since 1970.
  *
@@ -28,8 +30,8 @@ public record Alert(
     }
 
     /** The party that the alert names, or "". */
-    public String partner() {
-        return withholdsPartner() ? "" : finding.partner();
+    public PartyId partner() {
+        return withholdsPartner() ? PartyId.NONE : finding.partner();
     }
 
     public boolean isOpen() {

@@ -2,6 +2,9 @@ package com.jitrace.app.channel.alert;
 
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +23,7 @@ public record AlertFinding(
         AlertKind kind,
         String subject,
         AlertStrength strength,
-        String partner,
+        PartyId partner,
         Goods goods,
         Extent extent,
         List<Reason> reasons) {
@@ -40,9 +43,9 @@ public record AlertFinding(
      * @param ref the batch of codes
      * @param index the one item, or -1
      */
-    public record Goods(String productId, String lot, String ref, int index) {
+    public record Goods(ProductId productId, String lot, BatchRef ref, int index) {
         /** Goods of several products. */
-        public static final Goods MIXED = new Goods("", "", "", -1);
+        public static final Goods MIXED = new Goods(ProductId.NONE, "", BatchRef.NONE, -1);
 
         public boolean isOneItem() {
             return index >= 0;
@@ -102,7 +105,7 @@ public record AlertFinding(
     }
 
     /** The subject of a partner's goods in one city or region. */
-    public static String subjectOfRoute(String partner, String destination) {
+    public static String subjectOfRoute(PartyId partner, String destination) {
         return partner + " to " + destination;
     }
 
@@ -139,6 +142,6 @@ public record AlertFinding(
 
     /** Whether it is about a partner's goods as a whole. */
     public boolean isOfPartner() {
-        return subject.equals(partner);
+        return subject.equals(partner.value());
     }
 }

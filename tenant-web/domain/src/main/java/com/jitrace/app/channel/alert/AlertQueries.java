@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -27,7 +28,7 @@ public class AlertQueries {
      */
     public record OpenAlerts(long all, long pressing) {}
 
-    public record AlertedPartner(String party, String name) {}
+    public record AlertedPartner(PartyId party, String name) {}
 
     private final UnitOfWork unitOfWork;
     private final Session session;
@@ -71,6 +72,8 @@ public class AlertQueries {
     public List<AlertedPartner> partners() {
         return unitOfWork.inTransaction(() -> Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (SELECT partner FROM alert) ORDER BY name")
-                .list(session, row -> new AlertedPartner(row.getString("party_id"), row.getString("name"))));
+                .list(
+                        session,
+                        row -> new AlertedPartner(new PartyId(row.getString("party_id")), row.getString("name"))));
     }
 }

@@ -40,7 +40,10 @@ public class AlertRecorder {
                 .map(open -> isStronger(finding, open.finding()))
                 .orElse(true)) {
             eventPublisher.publish(new AlertRaisedEvent(
-                    alert.id(), finding.kind().name(), finding.strength().name(), alert.partner()));
+                    alert.id(),
+                    finding.kind().name(),
+                    finding.strength().name(),
+                    alert.partner().value()));
         }
         return Optional.of(alert);
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.channel.alert;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -52,12 +55,12 @@ public class AlertRepository {
     }
 
     /** The alerts about one item, newest first. */
-    public List<Alert> ofItem(String ref, int index) {
+    public List<Alert> ofItem(BatchRef ref, int index) {
         return where(Sql.of("a.ref = ? AND a.item_index = ? ORDER BY a.id DESC", ref, index));
     }
 
     /** Notes that an alert about several items doubts the code of this one. */
-    public void addCode(long id, String ref, int index) {
+    public void addCode(long id, BatchRef ref, int index) {
         Sql.of(
                         "INSERT INTO alert_code (ref, item_index, alert_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
                         ref,
@@ -67,7 +70,7 @@ public class AlertRepository {
     }
 
     /** The alerts of a kind about a partner, open or not. */
-    public List<Alert> ofPartner(AlertKind kind, String party) {
+    public List<Alert> ofPartner(AlertKind kind, PartyId party) {
         return where(Sql.of("a.kind = ? AND ? IN (a.partner, a.withheld_partner)", kind.name(), party));
     }
 
@@ -87,7 +90,7 @@ public class AlertRepository {
     }
 
     /** The open alerts that name one of these partners, strongest first. An alert that withholds its partner is not among them. */
-    public List<Alert> openOfPartners(Collection<String> parties) {
+    public List<Alert> openOfPartners(Collection<PartyId> parties) {
         return open(Sql.of("a.partner IN (?) ORDER BY ?", parties, Sql.of(AlertFilter.Order.STRONGEST.columns)));
     }
 
@@ -145,8 +148,8 @@ public class AlertRepository {
                         .map(reason -> reason.id() + "=" + URLEncoder.encode(reason.argument(), StandardCharsets.UTF_8))
                         .collect(Collectors.joining(" ")),
                 now);
-        String named = finding.isCorroborated() ? finding.partner() : "";
-        String withheld = finding.isCorroborated() ? "" : finding.partner();
+        String named = finding.isCorroborated() ? finding.partner().value() : "";
+        PartyId withheld = finding.isCorroborated() ? PartyId.NONE : finding.partner();
         Sql.of(
                         "INSERT INTO alert SET kind = ?, subject = ?, opened_at = ?, partner = ?, withheld_partner = ?, ? ON DUPLICATE KEY UPDATE"
                                 + " withheld_partner = IF(partner = ?, '', ?), partner = IF(partner <> '' AND partner = ?, partner, ?), ?",
@@ -176,18 +179,18 @@ public class AlertRepository {
     }
 
     private static Alert alert(ResultSet row) throws SQLException {
-        String withheld = row.getString("withheld_partner");
+        PartyId withheld = new PartyId(row.getString("withheld_partner"));
         // the areas are stored only where they say more than the regions
         String places = row.getString("areas").isEmpty() ? row.getString("places") : row.getString("areas");
         AlertFinding finding = new AlertFinding(
                 AlertKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
                 AlertStrength.ofRank(row.getInt("strength")),
-                withheld.isEmpty() ? row.getString("partner") : withheld,
+                withheld.isEmpty() ? new PartyId(row.getString("partner")) : withheld,
                 new AlertFinding.Goods(
-                        row.getString("product_id"),
+                        new ProductId(row.getString("product_id")),
                         row.getString("lot"),
-                        row.getString("ref"),
+                        new BatchRef(row.getString("ref")),
                         row.getInt("item_index")),
                 new AlertFinding.Extent(row.getInt("items"), row.getInt("times"), words(places)),
                 words(row.getString("reasons")).stream()
@@ -247,7 +250,7 @@ public class AlertRepository {
                 .list(session, row -> row.getLong("id"));
     }
 
-    public List<Long> lockOpenOfItem(String ref, int index) {
+    public List<Long> lockOpenOfItem(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT id FROM alert WHERE ref = ? AND item_index = ? AND closed_as = 0 AND kind IN (?) FOR UPDATE",
                         ref,

@@ -68,7 +68,7 @@ public record AlertCaseItems(List<CaseItemGroup> lines, boolean cut) {
                 .map(column -> text.say("case.column." + column))
                 .toList()));
         lines.forEach(line -> csv.append(CsvLineWriter.of(List.of(
-                line.items().ref(),
+                line.items().ref().value(),
                 String.valueOf(line.items().first() + 1),
                 String.valueOf(line.items().last() + 1),
                 labelled(line.caseNumber()),

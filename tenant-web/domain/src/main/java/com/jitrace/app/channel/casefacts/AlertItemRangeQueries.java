@@ -8,6 +8,8 @@ import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -44,7 +46,7 @@ public class AlertItemRangeQueries {
      * @param places the region of the sale
      * @param holder the seller's party
      */
-    public record HeldSale(String cause, String ref, int firstIndex, int lastIndex, String places, String holder) {}
+    public record HeldSale(String cause, BatchRef ref, int firstIndex, int lastIndex, String places, PartyId holder) {}
 
     private final Session session;
     private final CityCheckQueries cityCheckQueries;
@@ -71,11 +73,11 @@ public class AlertItemRangeQueries {
                 .list(
                         session,
                         row -> new AlertItemShipmentQueries.Stretch(
-                                row.getString("ref"),
+                                new BatchRef(row.getString("ref")),
                                 row.getInt("first_index"),
                                 row.getInt("last_index"),
                                 CheckPlace.read(row.getString("places")),
-                                row.getString("holder")));
+                                new PartyId(row.getString("holder"))));
     }
 
     List<DailyCheckCount> checks(Alert alert, long now) {
@@ -83,7 +85,7 @@ public class AlertItemRangeQueries {
     }
 
     /** Returns the checks of any one item, newest first. */
-    public List<DailyCheckCount> checksOf(String ref, int index) {
+    public List<DailyCheckCount> checksOf(BatchRef ref, int index) {
         return checks(Sql.of(
                 "SELECT ref, item_index AS first_index, item_index AS last_index FROM item_check_sum WHERE ref = ? AND item_index = ?",
                 ref,
@@ -126,7 +128,9 @@ public class AlertItemRangeQueries {
                 .list(
                         session,
                         row -> new ItemNumberRange(
-                                row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
+                                new BatchRef(row.getString("ref")),
+                                row.getInt("item_index"),
+                                row.getInt("item_index")));
     }
 
     public ListRows<String> reportIds(Alert alert, long now, ListQuery query) {
@@ -322,7 +326,7 @@ public class AlertItemRangeQueries {
                 id);
     }
 
-    private static Sql soldWhileStopped(String seller, String ref) {
+    private static Sql soldWhileStopped(String seller, BatchRef ref) {
         return Sql.of(
                 "SELECT ref, first_index, last_index, region AS places, seller AS holder FROM stopped_sale WHERE ref = ? AND seller = ?",
                 ref,

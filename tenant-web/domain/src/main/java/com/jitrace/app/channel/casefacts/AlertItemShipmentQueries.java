@@ -2,6 +2,8 @@ package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemPackingQueries;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
@@ -22,7 +24,7 @@ import org.hibernate.Session;
 /** Finds the units and shipments of an alert's items, in the caller's transaction on the brand's database. */
 @Dependent
 class AlertItemShipmentQueries {
-    record Stretch(String ref, int first, int last, List<CheckPlace> places, String holder) {}
+    record Stretch(BatchRef ref, int first, int last, List<CheckPlace> places, PartyId holder) {}
 
     private record Packing(String caseNumber, String palletNumber, CaseItemGroup.Shipment shipment) {
         static final Packing NONE = new Packing("", "", CaseItemGroup.Shipment.NONE);
@@ -41,17 +43,17 @@ class AlertItemShipmentQueries {
     }
 
     /** The names of the brand and its partners, by party. */
-    Map<String, String> partyNames() {
-        Map<String, String> names = new HashMap<>();
+    Map<PartyId, String> partyNames() {
+        Map<PartyId, String> names = new HashMap<>();
         Sql.of("SELECT party_id, name FROM partner UNION ?", LicenceAndAuthorisationQueries.licensedBrands())
-                .list(session, row -> Map.entry(row.getString("party_id"), row.getString("name")))
+                .list(session, row -> Map.entry(new PartyId(row.getString("party_id")), row.getString("name")))
                 .forEach(party -> names.put(party.getKey(), party.getValue()));
         return names;
     }
 
     /** @param partner whom the lines do not name as their holder, or "" */
-    List<CaseItemGroup> of(List<Stretch> stretches, String partner) {
-        Map<String, String> names = partyNames();
+    List<CaseItemGroup> of(List<Stretch> stretches, PartyId partner) {
+        Map<PartyId, String> names = partyNames();
         List<CaseItemGroup> lines = new ArrayList<>();
         stretches.stream()
                 .collect(Collectors.groupingBy(stretch -> List.of(stretch.ref(), stretch.holder())))
@@ -66,9 +68,9 @@ class AlertItemShipmentQueries {
         return lines;
     }
 
-    private List<CaseItemGroup> ofBatchAndHolder(List<Stretch> stretches, String partner, Map<String, String> names) {
-        String ref = stretches.getFirst().ref();
-        String holder = stretches.getFirst().holder();
+    private List<CaseItemGroup> ofBatchAndHolder(List<Stretch> stretches, PartyId partner, Map<PartyId, String> names) {
+        BatchRef ref = stretches.getFirst().ref();
+        PartyId holder = stretches.getFirst().holder();
         int first = stretches.stream().mapToInt(Stretch::first).min().orElseThrow();
         int last = stretches.stream().mapToInt(Stretch::last).max().orElseThrow();
         ItemRangeMap<List<CheckPlace>> wanted = new ItemRangeMap<>();
@@ -107,7 +109,8 @@ class AlertItemShipmentQueries {
     }
 
     /** The units of the last shipment to the holder, because cases are often opened later; without a shipment, the present ones. */
-    private ItemRangeMap<Packing> packings(String ref, int first, int last, String holder, Map<String, String> names) {
+    private ItemRangeMap<Packing> packings(
+            BatchRef ref, int first, int last, PartyId holder, Map<PartyId, String> names) {
         ItemRangeMap<Packing> packings = new ItemRangeMap<>();
         packings.put(new ItemRangeMap.Range<>(first, last, Packing.NONE));
         presentPackings(ref, first, last).forEach(packings::put);
@@ -124,7 +127,7 @@ class AlertItemShipmentQueries {
                             row,
                             new CaseItemGroup.Shipment(
                                     row.getLong("shipped_at"),
-                                    names.getOrDefault(row.getString("author"), ""),
+                                    names.getOrDefault(new PartyId(row.getString("author")), ""),
                                     advice.map(DespatchAdvice::order).orElse(""),
                                     advice.map(DespatchAdvice::despatch).orElse("")));
                 })
@@ -132,7 +135,7 @@ class AlertItemShipmentQueries {
         return packings;
     }
 
-    private List<ItemRangeMap.Range<Packing>> presentPackings(String ref, int first, int last) {
+    private List<ItemRangeMap.Range<Packing>> presentPackings(BatchRef ref, int first, int last) {
         Map<String, Packing> byUnit = new HashMap<>();
         Sql.of(
                         "SELECT u.id, COALESCE(c.sscc, u.id) AS case_number, COALESCE(p.sscc, u.inside) AS pallet_number FROM (?) u"

@@ -5,6 +5,7 @@ import com.jitrace.app.channel.alert.AlertFinding;
 import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemHistoryQueries;
 import com.jitrace.app.text.Texts;
 import jakarta.enterprise.context.Dependent;
@@ -89,7 +90,7 @@ public class CaseFactReader {
         if (!goods.isOneItem()) {
             return List.of();
         }
-        Map<String, String> names = alertItemShipmentQueries.partyNames();
+        Map<PartyId, String> names = alertItemShipmentQueries.partyNames();
         return itemHistoryQueries.newestSteps(goods.ref(), goods.index(), STEPS_MAX).stream()
                 .map(step -> new WayStep(
                         step.at(),

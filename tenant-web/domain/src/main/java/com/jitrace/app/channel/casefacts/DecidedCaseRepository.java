@@ -1,6 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.Alert;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
@@ -90,7 +91,7 @@ public class DecidedCaseRepository {
                                 session,
                                 row -> new CaseItemGroup(
                                         new ItemNumberRange(
-                                                row.getString("ref"),
+                                                new BatchRef(row.getString("ref")),
                                                 row.getInt("first_index"),
                                                 row.getInt("last_index")),
                                         row.getString("case_number"),

@@ -1,6 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.merkle.Hash;
 import jakarta.enterprise.context.Dependent;
@@ -25,7 +26,7 @@ public class PartnerGoodsReportRepository {
      * @param subject of the alert
      * @param indexes of the items in the batch {@code ref}; -1 for a quantity
      */
-    public void add(String subject, String eventId, String ref, List<Integer> indexes) {
+    public void add(String subject, String eventId, BatchRef ref, List<Integer> indexes) {
         String hash = Hash.over(eventId.getBytes(StandardCharsets.UTF_8)).hex();
         Sql.insert(
                 session,

@@ -1,6 +1,7 @@
 package com.jitrace.app.channel.casefacts;
 
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -29,7 +30,7 @@ public class SellerVisitItemRepository {
                                 item.index(),
                                 List.of(),
                                 item.way().holder())),
-                        "")
+                        PartyId.NONE)
                 .getFirst();
     }
 

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.report.ProblemReport;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.goods.media.ReencodedPhoto;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.storage.StoredFileKind;
 import com.jitrace.app.organisation.storage.StoredFileRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -34,7 +35,7 @@ class CaseAttachmentRepository {
 
     record OpenAlert(long id, String subject) {}
 
-    private record ReportedItem(String ref, int itemIndex) {}
+    private record ReportedItem(BatchRef ref, int itemIndex) {}
 
     private final Session session;
     private final AlertRepository alertRepository;

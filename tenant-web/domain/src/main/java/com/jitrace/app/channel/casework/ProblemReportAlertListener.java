@@ -9,6 +9,8 @@ import com.jitrace.app.consumer.report.ProblemReportRepository;
 import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.consumer.report.ReportReceivedEvent;
 import com.jitrace.app.consumer.report.ReportsClosedEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -84,7 +86,7 @@ class ProblemReportAlertListener implements DomainEventListener {
 
     /** The subject ends with the first report's reference, so that a report after a decision begins a new case with figures of its own. */
     private void raise(ProblemReport report) {
-        String partner = partner(report);
+        PartyId partner = partner(report);
         String group = report.words().kind() + "/" + partner + "/" + report.productId() + "/";
         CaseAttachmentRepository.OpenAlert open = caseAttachmentRepository
                 .lockOpenAlert(group)
@@ -96,7 +98,7 @@ class ProblemReportAlertListener implements DomainEventListener {
                 open.subject(),
                 tally.strength(),
                 partner,
-                new AlertFinding.Goods(report.productId(), "", "", -1),
+                new AlertFinding.Goods(report.productId(), "", BatchRef.NONE, -1),
                 new AlertFinding.Extent(tally.items(), tally.reports(), places),
                 tally.reasons());
         alertRecorder
@@ -111,14 +113,14 @@ class ProblemReportAlertListener implements DomainEventListener {
     }
 
     /** The partner that has, expects or sold the item; "" when that is the brand, or the item is not known. */
-    private String partner(ProblemReport report) {
+    private PartyId partner(ProblemReport report) {
         if (report.ref().isEmpty()) {
-            return "";
+            return PartyId.NONE;
         }
         ItemState state = readModelQueries.state(report.ref(), report.itemIndex());
         return partnershipRepository
                 .findId(state.addressee(), state.custodian())
-                .orElse("");
+                .orElse(PartyId.NONE);
     }
 
     private void endAnswered() {

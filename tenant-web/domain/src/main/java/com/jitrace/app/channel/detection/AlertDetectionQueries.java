@@ -8,6 +8,9 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
@@ -28,10 +31,11 @@ class AlertDetectionQueries {
 
     record ReturnedItems(ItemNumberRange items, String place, long leaf) {}
 
-    record HandledItems(String ref, int firstIndex, int lastIndex, String places, String holder) {}
+    record HandledItems(BatchRef ref, int firstIndex, int lastIndex, String places, PartyId holder) {}
 
     /** Product and batch are "" if there are several. */
-    record LateGoods(String addressee, long decidedAt, String productId, String ref, long since, long due, int items) {}
+    record LateGoods(
+            PartyId addressee, long decidedAt, ProductId productId, BatchRef ref, long since, long due, int items) {}
 
     private final Session session;
     private final AlertRepository alertRepository;
@@ -66,8 +70,12 @@ class AlertDetectionQueries {
                                 row.getInt("strength") >= STRONG_FROM_MISSING_ITEMS
                                         ? AlertStrength.STRONG
                                         : AlertStrength.MEDIUM,
-                                row.getString("receiver"),
-                                new AlertFinding.Goods(row.getString("product_id"), "", row.getString("ref"), -1),
+                                new PartyId(row.getString("receiver")),
+                                new AlertFinding.Goods(
+                                        new ProductId(row.getString("product_id")),
+                                        "",
+                                        new BatchRef(row.getString("ref")),
+                                        -1),
                                 new AlertFinding.Extent(row.getInt("strength"), 1, List.of()),
                                 List.of(new AlertFinding.Reason("missing-parts", row.getInt("number")))));
     }
@@ -91,7 +99,7 @@ class AlertDetectionQueries {
                 isTester("a")));
     }
 
-    CheckSightingRepository sightingsSince(String party, long from) {
+    CheckSightingRepository sightingsSince(PartyId party, long from) {
         return checkSightingRepository.where(Sql.of(
                 "holder = ? AND epoch_day >= ?", party, Duration.ofMillis(from).toDays()));
     }
@@ -100,7 +108,7 @@ class AlertDetectionQueries {
         return alertRepository.open(Sql.of("a.kind = ?", AlertKind.DIVERSION.name()));
     }
 
-    List<ReturnedItems> foreignReturns(String party, String ref) {
+    List<ReturnedItems> foreignReturns(PartyId party, BatchRef ref) {
         return ReturnByNonSellerQueries.of(party, ref)
                 .list(
                         session,
@@ -129,7 +137,7 @@ class AlertDetectionQueries {
         return firstCause.number(session);
     }
 
-    CheckSightingRepository sightingsOfBatch(String batch) {
+    CheckSightingRepository sightingsOfBatch(BatchRef batch) {
         return checkSightingRepository.where(Sql.of("ref = ?", batch));
     }
 

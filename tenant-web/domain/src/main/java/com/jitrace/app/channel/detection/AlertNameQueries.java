@@ -1,5 +1,8 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -18,8 +21,9 @@ class AlertNameQueries {
     }
 
     /** The batch's product; empty when the batch is another brand's. */
-    Optional<String> product(String ref) {
+    Optional<ProductId> product(BatchRef ref) {
         return Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()
+                .map(ProductId::new)
                 .findFirst();
     }
 
@@ -30,13 +34,13 @@ class AlertNameQueries {
     }
 
     /** The partner's name; empty for the brand itself. */
-    Optional<String> partnerName(String party) {
+    Optional<String> partnerName(PartyId party) {
         return Sql.of("SELECT name FROM partner WHERE party_id = ?", party).texts(session).stream()
                 .findFirst();
     }
 
     /** The party if it is a partner, else "". */
-    String partner(String party) {
-        return partnerName(party).isPresent() ? party : "";
+    PartyId partner(PartyId party) {
+        return partnerName(party).isPresent() ? party : PartyId.NONE;
     }
 }

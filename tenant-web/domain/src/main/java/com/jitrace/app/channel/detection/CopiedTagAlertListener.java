@@ -5,6 +5,8 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.tap.TagDoubtedEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -57,7 +59,7 @@ class CopiedTagAlertListener implements DomainEventListener {
 
     private AlertFinding finding(TagDoubtedEvent tag) {
 
-        ItemState state = readModelQueries.state(tag.batch(), tag.item());
+        ItemState state = readModelQueries.state(new BatchRef(tag.batch()), tag.item());
         int furtherChips = Math.max(0, tag.chips() - 1);
         List<AlertFinding.Reason> reasons = Stream.of(
                         new AlertFinding.Reason("tag-chips", furtherChips),
@@ -73,9 +75,9 @@ class CopiedTagAlertListener implements DomainEventListener {
                 strength(tag),
                 alertNameQueries.partner(state.addressee().isEmpty() ? state.custodian() : state.addressee()),
                 new AlertFinding.Goods(
-                        alertNameQueries.product(tag.batch()).orElse(""),
+                        alertNameQueries.product(new BatchRef(tag.batch())).orElse(ProductId.NONE),
                         alertNameQueries.lot(state.lot()),
-                        tag.batch(),
+                        new BatchRef(tag.batch()),
                         tag.item()),
                 new AlertFinding.Extent(
                         1, furtherChips + tag.reused() + tag.invalid() + Integer.signum(tag.skipped()), List.of()),

@@ -13,6 +13,8 @@ import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.PartnerLotDiversionCounts;
 import com.jitrace.app.consumer.scananalysis.SuspiciousCheckEvent;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -142,7 +144,7 @@ class DiversionDetector {
     }
 
     /** Adds up the partner's lots that have no alert of their own. One diverted lot and a stray item of another are left to the rule for lots. */
-    private Optional<AlertFinding> ofPartner(String party, AlertThresholds thresholds, long now) {
+    private Optional<AlertFinding> ofPartner(PartyId party, AlertThresholds thresholds, long now) {
         CheckSightingRepository all = withoutAlert(party, now);
         Predicate<Signs> ofSeveralLots = signs -> signs.outside().itemsOfFurtherLots() >= thresholds.divertedItems();
         return judge(
@@ -154,7 +156,7 @@ class DiversionDetector {
                 now);
     }
 
-    Optional<AlertFinding> ofSales(String party, AlertThresholds thresholds, long now) {
+    Optional<AlertFinding> ofSales(PartyId party, AlertThresholds thresholds, long now) {
         CheckSightingRepository sold = recent(party, now).with(CheckConcern.SOLD);
         return judge(
                 bySales(sold, sold.shareIn("")),
@@ -171,21 +173,21 @@ class DiversionDetector {
                         sold.abroad(), false, List.of(new AlertFinding.Reason("sales-abroad", share.percent()))));
     }
 
-    private static AlertFinding findingOfPartner(AlertKind kind, String party, Signs signs) {
+    private static AlertFinding findingOfPartner(AlertKind kind, PartyId party, Signs signs) {
         CheckSightingRepository.Sum sum = signs.outside().sum();
         return new AlertFinding(
                 kind,
-                party,
+                party.value(),
                 signs.strength(),
                 party,
-                new AlertFinding.Goods(sum.productId(), "", "", -1),
+                new AlertFinding.Goods(sum.productId(), "", BatchRef.NONE, -1),
                 SightingFindingFactory.extent(signs.outside()),
                 Stream.concat(signs.reasons().stream(), Stream.of(new AlertFinding.Reason("lots", sum.lots())))
                         .toList());
     }
 
     private Optional<Signs> byShare(
-            String party,
+            PartyId party,
             CheckSightingRepository all,
             Function<CheckSightingRepository, PartnerLotDiversionCounts> count,
             AlertThresholds thresholds) {
@@ -214,7 +216,7 @@ class DiversionDetector {
 
     /** Leaves out the destinations that have an alert of their own. */
     private Optional<Signs> scattered(
-            String party,
+            PartyId party,
             CheckSightingRepository all,
             Function<CheckSightingRepository, PartnerLotDiversionCounts> count,
             AlertThresholds thresholds) {
@@ -265,7 +267,7 @@ class DiversionDetector {
                                 new AlertFinding.Reason("one-country-share", share.percent()))));
     }
 
-    private CheckSightingRepository withoutAlert(String party, long now) {
+    private CheckSightingRepository withoutAlert(PartyId party, long now) {
         CheckSightingRepository rest = recent(party, now).with(CheckConcern.NONE, CheckConcern.OUTSIDE);
         for (AlertFinding finding : standing(party).toList()) {
             if (!finding.isOfPartner() && finding.destination().isEmpty()) {
@@ -276,13 +278,13 @@ class DiversionDetector {
     }
 
     /** The partner's diversions that are open or were decided by a person. */
-    private Stream<AlertFinding> standing(String party) {
+    private Stream<AlertFinding> standing(PartyId party) {
         return alertRepository.ofPartner(AlertKind.DIVERSION, party).stream()
                 .filter(alert -> !alert.decision().equals(Alert.ENDED))
                 .map(Alert::finding);
     }
 
-    private CheckSightingRepository recent(String party, long now) {
+    private CheckSightingRepository recent(PartyId party, long now) {
         return alertDetectionQueries.sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis());
     }
 

@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.scananalysis.DestinationCheckShare;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries;
 import com.jitrace.app.consumer.scananalysis.DiversionDestinationQueries.Route;
 import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,9 @@ record DomesticDiversionDetector(
                 AlertFinding.subjectOfRoute(route.holder(), route.destination()),
                 strength(evidence),
                 route.holder(),
-                sum.lots() == 1 ? goods(shown.lots().getFirst()) : new AlertFinding.Goods(sum.productId(), "", "", -1),
+                sum.lots() == 1
+                        ? goods(shown.lots().getFirst())
+                        : new AlertFinding.Goods(sum.productId(), "", BatchRef.NONE, -1),
                 SightingFindingFactory.extent(shown),
                 reasons(evidence, shown, sum));
         return standsOut(evidence.backedBy(evidence.there()), evidence.usual()) ? finding : finding.uncorroborated();

@@ -11,6 +11,7 @@ import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.mark.GoodsMarkedEvent;
 import com.jitrace.app.governance.territory.TerritoryBackdatedEvent;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -67,7 +68,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
             if (event.type().equals(TerritoryBackdatedEvent.TYPE)) {
                 TerritoryBackdatedEvent territory = event.as(TerritoryBackdatedEvent.class);
                 excuse(territory, event.happenedAt());
-                outsideSaleDetector.review(territory.party(), event.happenedAt());
+                outsideSaleDetector.review(new PartyId(territory.party()), event.happenedAt());
                 return Result.DONE;
             }
             CheckSightingRepository lost =
@@ -92,7 +93,7 @@ class GoodsMarkAlertListener implements DomainEventListener {
 
     private void excuse(TerritoryBackdatedEvent territory, long now) {
         CheckSightingRepository outside = alertDetectionQueries
-                .sightingsSince(territory.party(), territory.from())
+                .sightingsSince(new PartyId(territory.party()), territory.from())
                 .with(CheckConcern.OUTSIDE);
         CheckSightingRepository fitting = outside.inAreas(outside.places(Integer.MAX_VALUE).stream()
                 .filter(place -> AreaHierarchy.overlap(territory.areas(), place))
@@ -106,9 +107,9 @@ class GoodsMarkAlertListener implements DomainEventListener {
     private void judgeAgain(List<CheckSightingRepository.PartnerLot> lots, long now) {
         AlertThresholds thresholds = alertThresholdRepository.find();
         List<String> subjects = lots.stream()
-                .flatMap(lot -> Stream.of(lot.holder(), SightingFindingFactory.subject(lot)))
+                .flatMap(lot -> Stream.of(lot.holder().value(), SightingFindingFactory.subject(lot)))
                 .toList();
-        Set<String> holders =
+        Set<PartyId> holders =
                 lots.stream().map(CheckSightingRepository.PartnerLot::holder).collect(Collectors.toSet());
         List<Alert> concerned = alertDetectionQueries.openDiversions().stream()
                 .filter(alert -> alert.finding().destination().isPresent()

@@ -6,6 +6,9 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.channel.casefacts.AlertItemRangeQueries;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -39,7 +42,7 @@ class HeldGoodsSaleDetector {
     }
 
     /** It names a partner only if that has made all the sales. */
-    private AlertFinding finding(String product, List<AlertItemRangeQueries.HeldSale> sales) {
+    private AlertFinding finding(ProductId product, List<AlertItemRangeQueries.HeldSale> sales) {
         AlertItemRangeQueries.HeldSale first = sales.getFirst();
         ItemSet items = ItemSet.of(sales.stream()
                 .map(sale -> new ItemNumberRange(sale.ref(), sale.firstIndex(), sale.lastIndex()))
@@ -54,8 +57,8 @@ class HeldGoodsSaleDetector {
                 AlertKind.HELD_GOODS_SOLD,
                 first.cause(),
                 AlertStrength.STRONG,
-                oneSeller ? alertNameQueries.partner(first.holder()) : "",
-                new AlertFinding.Goods(product, "", items.refs().size() == 1 ? first.ref() : "", -1),
+                oneSeller ? alertNameQueries.partner(first.holder()) : PartyId.NONE,
+                new AlertFinding.Goods(product, "", items.refs().size() == 1 ? first.ref() : BatchRef.NONE, -1),
                 new AlertFinding.Extent(items.count(), 1, places),
                 List.of());
     }

@@ -6,6 +6,9 @@ import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -60,22 +63,22 @@ class OtherSellerReturnAlertListener implements DomainEventListener {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(organisation, () -> {
-            if (alertNameQueries.partnerName(entry.author()).isEmpty()) {
+            if (alertNameQueries.partnerName(new PartyId(entry.author())).isEmpty()) {
                 return Result.DONE;
             } else if (readModelQueries.cursor().height() < entry.height()) {
                 // the read model is being rebuilt
                 return Result.TRY_LATER;
             }
-            for (String ref : returnByNonSellerQueries.batches(entry.entry())) {
+            for (BatchRef ref : returnByNonSellerQueries.batches(entry.entry())) {
                 alertNameQueries
                         .product(ref)
-                        .ifPresent(product -> alertRecorder.raise(finding(entry.author(), product, ref)));
+                        .ifPresent(product -> alertRecorder.raise(finding(new PartyId(entry.author()), product, ref)));
             }
             return Result.DONE;
         });
     }
 
-    private AlertFinding finding(String party, String product, String ref) {
+    private AlertFinding finding(PartyId party, ProductId product, BatchRef ref) {
         List<AlertDetectionQueries.ReturnedItems> all = alertDetectionQueries.foreignReturns(party, ref);
         int items = ItemSet.of(all.stream()
                         .map(AlertDetectionQueries.ReturnedItems::items)

@@ -3,6 +3,8 @@ package com.jitrace.app.channel.detection;
 import com.google.zxing.Result;
 import com.jitrace.app.consumer.scananalysis.SaleSightingRepository;
 import com.jitrace.app.goods.movement.SoldOutsideTerritoryEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -61,25 +63,28 @@ class OutsideSaleAlertListener implements DomainEventListener {
     }
 
     /** Returns the sellers. */
-    private List<String> store(SoldOutsideTerritoryEvent sold, long now) {
+    private List<PartyId> store(SoldOutsideTerritoryEvent sold, long now) {
         for (SoldOutsideTerritoryEvent.Sale sale : sold.sales()) {
             saleSightingRepository.add(
                     sale,
-                    alertNameQueries.product(sale.ref()).orElseThrow(),
+                    alertNameQueries.product(new BatchRef(sale.ref())).orElseThrow(),
                     alertNameQueries.lot(sale.lotId()),
                     Duration.ofMillis(now).toDays());
         }
-        return sold.sales().stream().map(SoldOutsideTerritoryEvent.Sale::seller).toList();
+        return sold.sales().stream()
+                .map(SoldOutsideTerritoryEvent.Sale::seller)
+                .map(PartyId::new)
+                .toList();
     }
 
     /** Returns the sellers. */
-    private List<String> takeBack(EntryCertifiedEvent entry) {
+    private List<PartyId> takeBack(EntryCertifiedEvent entry) {
         return entryContentQueries.itemsMovedBy(List.of(entry.entry())).stream()
                 .flatMap(items -> saleSightingRepository.takeBack(items.ref(), items.first(), items.last()).stream())
                 .toList();
     }
 
-    private Result review(List<String> sellers, long now) {
+    private Result review(List<PartyId> sellers, long now) {
         sellers.stream().distinct().forEach(seller -> outsideSaleDetector.review(seller, now));
         return Result.DONE;
     }

@@ -5,6 +5,8 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -21,22 +23,22 @@ class OutsideSaleDetector {
         this.alertRecorder = alertRecorder;
     }
 
-    void review(String party, long now) {
+    void review(PartyId party, long now) {
         CheckSightingRepository sales = alertDetectionQueries
                 .sightingsSince(party, now - AlertFinding.PARTNER_PERIOD.toMillis())
                 .with(CheckConcern.OUTSIDE)
                 .ofSales();
         CheckSightingRepository.Sum sum = sales.sum();
         if (sum.items() == 0) {
-            alertRecorder.end(AlertKind.SOLD_OUTSIDE_TERRITORY, party);
+            alertRecorder.end(AlertKind.SOLD_OUTSIDE_TERRITORY, party.value());
             return;
         }
         alertRecorder.raise(new AlertFinding(
                 AlertKind.SOLD_OUTSIDE_TERRITORY,
-                party,
+                party.value(),
                 SightingFindingFactory.byTrips(sales),
                 party,
-                new AlertFinding.Goods(sum.productId(), "", "", -1),
+                new AlertFinding.Goods(sum.productId(), "", BatchRef.NONE, -1),
                 SightingFindingFactory.extent(sales),
                 List.of()));
     }

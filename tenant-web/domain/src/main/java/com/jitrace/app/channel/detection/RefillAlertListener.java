@@ -11,6 +11,9 @@ import com.jitrace.app.consumer.unsealing.OpenedItemCheckRepository.LaterCheck;
 import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -63,24 +66,24 @@ class RefillAlertListener implements DomainEventListener {
                 note(event.as(OpenedItemCheckedEvent.class), event.happenedAt());
             } else {
                 UnsealingWithdrawnEvent withdrawn = event.as(UnsealingWithdrawnEvent.class);
-                openedItemCheckRepository.delete(withdrawn.batch(), withdrawn.item());
-                alertRecorder.end(AlertKind.REFILL, subject(withdrawn.batch(), withdrawn.item()));
+                openedItemCheckRepository.delete(new BatchRef(withdrawn.batch()), withdrawn.item());
+                alertRecorder.end(AlertKind.REFILL, subject(new BatchRef(withdrawn.batch()), withdrawn.item()));
             }
             return Result.DONE;
         });
     }
 
-    private static String subject(String ref, int index) {
+    private static String subject(BatchRef ref, int index) {
         return ref + "/" + index;
     }
 
     private void note(OpenedItemCheckedEvent check, long now) {
-        Optional<OpenedItemRepository.Row> first = openedItemRepository.find(check.batch(), check.item());
+        Optional<OpenedItemRepository.Row> first = openedItemRepository.find(new BatchRef(check.batch()), check.item());
         if (first.filter(OpenedItemRepository.Row::withdrawn).isEmpty()) {
             openedItemCheckRepository.add(
-                    check.batch(),
+                    new BatchRef(check.batch()),
                     check.item(),
-                    check.partner(),
+                    new PartyId(check.partner()),
                     new LaterCheck(Duration.ofDays(check.epochDay()).toMillis(), check.area(), check.withHiddenCode()));
             alertRecorder.raise(finding(check, first.flatMap(OpenedItemRepository.Row::inForce), now));
         }
@@ -88,7 +91,7 @@ class RefillAlertListener implements DomainEventListener {
 
     /** Anybody can check an empty bottle, so without its hidden code the alert is weak and names no partner. */
     private AlertFinding finding(OpenedItemCheckedEvent check, Optional<ItemUnsealing> first, long now) {
-        List<LaterCheck> all = openedItemCheckRepository.of(check.batch(), check.item());
+        List<LaterCheck> all = openedItemCheckRepository.of(new BatchRef(check.batch()), check.item());
         List<String> places = all.stream()
                 .map(LaterCheck::area)
                 .filter(area -> !area.isEmpty())
@@ -101,7 +104,7 @@ class RefillAlertListener implements DomainEventListener {
         long ofPartner = check.partner().isEmpty()
                 ? 0
                 : openedItemCheckRepository.countUsedAgain(
-                        check.partner(), now - AlertFinding.PARTNER_PERIOD.toMillis());
+                        new PartyId(check.partner()), now - AlertFinding.PARTNER_PERIOD.toMillis());
 
         List<AlertFinding.Reason> reasons = new ArrayList<>();
         first.map(ItemUnsealing::openedOn)
@@ -118,10 +121,11 @@ class RefillAlertListener implements DomainEventListener {
         }
         AlertFinding finding = new AlertFinding(
                 AlertKind.REFILL,
-                subject(check.batch(), check.item()),
+                subject(new BatchRef(check.batch()), check.item()),
                 elsewhere || ofPartner >= MEDIUM_FROM_ITEMS ? AlertStrength.MEDIUM : AlertStrength.WEAK,
-                check.partner(),
-                new AlertFinding.Goods(check.product(), check.lot(), check.batch(), check.item()),
+                new PartyId(check.partner()),
+                new AlertFinding.Goods(
+                        new ProductId(check.product()), check.lot(), new BatchRef(check.batch()), check.item()),
                 new AlertFinding.Extent(
                         1,
                         (int) all.stream()

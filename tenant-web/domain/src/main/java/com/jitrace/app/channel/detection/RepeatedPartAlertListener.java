@@ -5,6 +5,9 @@ import com.jitrace.app.channel.alert.AlertKind;
 import com.jitrace.app.channel.alert.AlertRecorder;
 import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -48,9 +51,12 @@ class RepeatedPartAlertListener implements DomainEventListener {
                     AlertKind.PART_TWICE,
                     part.batch() + "/" + part.item(),
                     AlertStrength.STRONG,
-                    alertNameQueries.partner(part.sender()),
+                    alertNameQueries.partner(new PartyId(part.sender())),
                     new AlertFinding.Goods(
-                            alertNameQueries.product(part.batch()).orElse(""), "", part.batch(), part.item()),
+                            alertNameQueries.product(new BatchRef(part.batch())).orElse(ProductId.NONE),
+                            "",
+                            new BatchRef(part.batch()),
+                            part.item()),
                     new AlertFinding.Extent(
                             1,
                             part.times(),

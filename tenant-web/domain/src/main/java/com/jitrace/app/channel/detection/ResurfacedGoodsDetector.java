@@ -10,6 +10,9 @@ import com.jitrace.app.goods.mark.GoodsMarkDetails;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -47,7 +50,7 @@ class ResurfacedGoodsDetector {
                         finding(
                                 AlertKind.LOST_GOODS_CHECKED,
                                 loss,
-                                "",
+                                PartyId.NONE,
                                 sum.productId(),
                                 SightingFindingFactory.extent(sightings))));
             }
@@ -76,8 +79,8 @@ class ResurfacedGoodsDetector {
                         items.refs().size() == 1
                                 ? alertNameQueries
                                         .product(steps.getFirst().ref())
-                                        .orElse("")
-                                : "",
+                                        .orElse(ProductId.NONE)
+                                : ProductId.NONE,
                         new AlertFinding.Extent(items.count(), 1, places)));
             }
         }
@@ -85,13 +88,13 @@ class ResurfacedGoodsDetector {
     }
 
     private static AlertFinding finding(
-            AlertKind kind, GoodsMarkDetails loss, String partner, String product, AlertFinding.Extent extent) {
+            AlertKind kind, GoodsMarkDetails loss, PartyId partner, ProductId product, AlertFinding.Extent extent) {
         return new AlertFinding(
                 kind,
                 String.valueOf(loss.id()),
                 AlertStrength.STRONG,
                 partner,
-                new AlertFinding.Goods(product, "", "", -1),
+                new AlertFinding.Goods(product, "", BatchRef.NONE, -1),
                 extent,
                 List.of(
                         new AlertFinding.Reason(

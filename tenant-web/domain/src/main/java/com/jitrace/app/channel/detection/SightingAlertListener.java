@@ -10,6 +10,9 @@ import com.jitrace.app.consumer.scananalysis.CheckConcern;
 import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.SightingCorroboratedEvent;
 import com.jitrace.app.consumer.scananalysis.SuspiciousCheckEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -91,12 +94,14 @@ class SightingAlertListener implements DomainEventListener {
         CheckConcern concern = CheckConcern.valueOf(sighted.concern());
         CheckSightingRepository.PartnerLot lot = CheckSightingRepository.PartnerLot.of(sighted);
         CheckSightingRepository ofLot = alertDetectionQueries.sightingsOf(lot).with(concern);
-        CheckSightingRepository ofBatch =
-                alertDetectionQueries.sightingsOfBatch(sighted.batch()).with(concern);
+        CheckSightingRepository ofBatch = alertDetectionQueries
+                .sightingsOfBatch(new BatchRef(sighted.batch()))
+                .with(concern);
         return switch (concern) {
             case NONE -> Stream.empty();
             case OUTSIDE -> diversionDetector.afterCheckOf(lot, alertThresholdRepository.find(), now).stream();
-            case SOLD -> diversionDetector.ofSales(sighted.holder(), alertThresholdRepository.find(), now).stream();
+            case SOLD ->
+                diversionDetector.ofSales(new PartyId(sighted.holder()), alertThresholdRepository.find(), now).stream();
             case LOST -> resurfacedGoodsDetector.checked().stream();
             case MISSING ->
                 Stream.of(SightingFindingFactory.backedBy(
@@ -156,8 +161,8 @@ class SightingAlertListener implements DomainEventListener {
                         kind,
                         sighted.batch(),
                         weak ? AlertStrength.WEAK : SightingFindingFactory.byVoices(sightings),
-                        "",
-                        new AlertFinding.Goods(sighted.product(), "", sighted.batch(), -1),
+                        PartyId.NONE,
+                        new AlertFinding.Goods(new ProductId(sighted.product()), "", new BatchRef(sighted.batch()), -1),
                         extent,
                         List.of()));
     }

@@ -32,7 +32,8 @@ final class SightingFindingFactory {
     }
 
     static String subject(CheckSightingRepository.PartnerLot lot) {
-        return String.join(" ", lot.holder(), lot.productId(), lot.ref(), lot.lot());
+        return String.join(
+                " ", lot.holder().value(), lot.productId().value(), lot.ref().value(), lot.lot());
     }
 
     static AlertFinding ofLot(

@@ -8,6 +8,9 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.movement.StoppedGoodsSoldEvent;
 import com.jitrace.app.goods.movement.StoppedSale;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -60,13 +63,14 @@ class StoppedGoodsSaleAlertListener implements DomainEventListener {
             sold.sales().stream()
                     .map(sale -> Map.entry(sale.seller(), sale.ref()))
                     .distinct()
-                    .forEach(subject -> alertRecorder.raise(finding(subject.getKey(), subject.getValue())));
+                    .forEach(subject -> alertRecorder.raise(
+                            finding(new PartyId(subject.getKey()), new BatchRef(subject.getValue()))));
             return true;
         });
         return Result.DONE;
     }
 
-    private AlertFinding finding(String seller, String ref) {
+    private AlertFinding finding(PartyId seller, BatchRef ref) {
         List<StoppedSale> sales = stoppedSaleRepository.of(seller, ref);
         Map<String, List<StoppedSale>> byReason =
                 sales.stream().collect(Collectors.groupingBy(StoppedSale::reason, TreeMap::new, Collectors.toList()));
@@ -75,7 +79,7 @@ class StoppedGoodsSaleAlertListener implements DomainEventListener {
                 seller + " " + ref,
                 AlertStrength.STRONG,
                 alertNameQueries.partner(seller),
-                new AlertFinding.Goods(alertNameQueries.product(ref).orElse(""), "", ref, -1),
+                new AlertFinding.Goods(alertNameQueries.product(ref).orElse(ProductId.NONE), "", ref, -1),
                 new AlertFinding.Extent(
                         count(sales),
                         1,

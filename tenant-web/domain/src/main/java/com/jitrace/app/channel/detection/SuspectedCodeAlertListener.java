@@ -10,6 +10,9 @@ import com.jitrace.app.consumer.scananalysis.CodeSuspectedEvent;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -77,13 +80,13 @@ class SuspectedCodeAlertListener implements DomainEventListener {
         CodeSuspectedEvent code = event.as(CodeSuspectedEvent.class);
         databases.inTransaction(
                 organisation,
-                () -> finding(code.batch(), code.item(), event.happenedAt())
+                () -> finding(new BatchRef(code.batch()), code.item(), event.happenedAt())
                         .map(finding -> alertRecorder.raise(finding)));
         return Result.DONE;
     }
 
     /** Empty when the brand has marked the code since the event. */
-    private Optional<AlertFinding> finding(String ref, int index, long time) {
+    private Optional<AlertFinding> finding(BatchRef ref, int index, long time) {
         CheckHistory history = checkHistoryRepository.of(ref, index, time);
         if (history.score().level() == SuspicionLevel.NONE || !history.mark().isWatched()) {
             return Optional.empty();
@@ -101,7 +104,10 @@ class SuspectedCodeAlertListener implements DomainEventListener {
                 strength(history, checks, checkHistoryRepository.furtherChecksOfDays(ref, index)),
                 alertNameQueries.partner(dealer(ref, index, state)),
                 new AlertFinding.Goods(
-                        alertNameQueries.product(ref).orElse(""), alertNameQueries.lot(state.lot()), ref, index),
+                        alertNameQueries.product(ref).orElse(ProductId.NONE),
+                        alertNameQueries.lot(state.lot()),
+                        ref,
+                        index),
                 new AlertFinding.Extent(1, checks, checkHistoryRepository.places(ref, index)),
                 reasons(history.score()));
         boolean corroborated =
@@ -110,14 +116,14 @@ class SuspectedCodeAlertListener implements DomainEventListener {
     }
 
     /** After a buyer's registration or a reported sale, the record has the brand in the place of a dealer that records nothing. */
-    private String dealer(String ref, int index, ItemState state) {
+    private PartyId dealer(BatchRef ref, int index, ItemState state) {
         if (!state.status().equals(ItemState.SOLD)) {
             return state.custody().holder();
         }
         List<ItemJourneyStep> way = readModelQueries.journey(ref, index);
         for (int at = way.size() - 1; at >= 0; at--) {
             if (way.get(at).prior().status().equals(ItemState.RELEASED)) {
-                String reported = new MovementOnBehalfDetector(way).partner(at);
+                PartyId reported = new MovementOnBehalfDetector(way).partner(at);
                 return reported.isEmpty() ? way.get(at).prior().custody().holder() : reported;
             }
         }

@@ -7,6 +7,9 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.consumer.ownership.ClaimedAfterDistantCheckEvent;
 import com.jitrace.app.consumer.ownership.SuspiciousOwnerClaimEvent;
 import com.jitrace.app.consumer.ownership.UnreleasedItemClaimAttemptedEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -72,8 +75,8 @@ class SuspiciousOwnerClaimAlertListener implements DomainEventListener {
                 kind,
                 far.key(),
                 far.missing() ? AlertStrength.STRONG : AlertStrength.MEDIUM,
-                far.partner(),
-                new AlertFinding.Goods(far.product(), far.lot(), far.batch(), far.item()),
+                new PartyId(far.partner()),
+                new AlertFinding.Goods(new ProductId(far.product()), far.lot(), new BatchRef(far.batch()), far.item()),
                 new AlertFinding.Extent(1, 1, List.of(far.place())),
                 reasons);
     }
@@ -83,8 +86,8 @@ class SuspiciousOwnerClaimAlertListener implements DomainEventListener {
                 AlertKind.UNRELEASED_REGISTRATION,
                 early.key(),
                 AlertStrength.STRONG,
-                "",
-                new AlertFinding.Goods(early.product(), "", early.batch(), early.item()),
+                PartyId.NONE,
+                new AlertFinding.Goods(new ProductId(early.product()), "", new BatchRef(early.batch()), early.item()),
                 new AlertFinding.Extent(1, 1, List.of()),
                 List.of());
     }

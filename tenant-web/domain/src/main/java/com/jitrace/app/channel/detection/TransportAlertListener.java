@@ -7,6 +7,7 @@ import com.jitrace.app.channel.alert.AlertStrength;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportPlausibilityChangedEvent;
 import com.jitrace.app.goods.transport.TransportRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -72,10 +73,10 @@ class TransportAlertListener implements DomainEventListener {
         if (transport.jumpKm() > 0) {
             reasons.add(new AlertFinding.Reason("way-jump", transport.jumpKm()));
         }
-        String partner = Stream.of(transport.sender(), transport.receiver())
+        PartyId partner = Stream.of(transport.sender(), transport.receiver())
                 .filter(party -> partnershipRepository.name(party).isPresent())
                 .findFirst()
-                .orElse("");
+                .orElse(PartyId.NONE);
         return new AlertFinding(
                 AlertKind.IMPLAUSIBLE_WAY,
                 transport.id(),

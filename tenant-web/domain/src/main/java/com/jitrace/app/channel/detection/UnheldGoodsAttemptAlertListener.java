@@ -8,6 +8,9 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.custody.UnheldGoodsAttemptEvent;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -92,8 +95,8 @@ class UnheldGoodsAttemptAlertListener implements DomainEventListener {
 
     /** A brand learns only of its own goods, also when the partner works for several. */
     private ItemSet ownGoods(UnheldGoodsAttemptEvent attempt) {
-        Stream<ItemNumberRange> loose =
-                attempt.items().stream().map(some -> new ItemNumberRange(some.batch(), some.first(), some.last()));
+        Stream<ItemNumberRange> loose = attempt.items().stream()
+                .map(some -> new ItemNumberRange(new BatchRef(some.batch()), some.first(), some.last()));
         Stream<ItemNumberRange> packed = attempt.units().stream()
                 .flatMap(label -> unitLabelRepository.unit(label).stream())
                 .flatMap(unit -> unitRepository.contents(unit).stream())
@@ -103,13 +106,13 @@ class UnheldGoodsAttemptAlertListener implements DomainEventListener {
                 .toList());
     }
 
-    private void store(String party, UnheldGoodsAttemptEvent attempt, ItemNumberRange some, long at) {
+    private void store(PartyId party, UnheldGoodsAttemptEvent attempt, ItemNumberRange some, long at) {
         int first = some.first();
         int last = some.last();
         for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(some.ref(), first, last), first, last)) {
             ItemState state = run.state();
             if (!state.custodian().equals(party) && !state.addressee().equals(party)) {
-                String holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
+                PartyId holder = state.addressee().isEmpty() ? state.custodian() : state.addressee();
                 String place = AreaHierarchy.known(attempt.place()) ? attempt.place() : "";
                 unheldGoodsAttemptRepository.store(
                         party, some.ref(), run.first(), run.last(), attempt.act(), place, holder, at);
@@ -118,7 +121,7 @@ class UnheldGoodsAttemptAlertListener implements DomainEventListener {
     }
 
     /** Goods that the record still has at the brand are a weak sign: mostly their shipment was recorded too late. */
-    private Optional<AlertFinding> finding(String party, String ref) {
+    private Optional<AlertFinding> finding(PartyId party, BatchRef ref) {
         List<UnheldGoodsAttemptRepository.Attempt> all = unheldGoodsAttemptRepository.attemptsOf(party, ref);
         if (all.isEmpty()) {
             return Optional.empty();
@@ -142,7 +145,7 @@ class UnheldGoodsAttemptAlertListener implements DomainEventListener {
                         ? AlertStrength.WEAK
                         : items >= STRONG_FROM_ITEMS ? AlertStrength.STRONG : AlertStrength.MEDIUM,
                 party,
-                new AlertFinding.Goods(alertNameQueries.product(ref).orElse(""), "", ref, -1),
+                new AlertFinding.Goods(alertNameQueries.product(ref).orElse(ProductId.NONE), "", ref, -1),
                 new AlertFinding.Extent(
                         items,
                         all.size(),

@@ -1,5 +1,7 @@
 package com.jitrace.app.channel.detection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
@@ -10,7 +12,7 @@ import org.hibernate.Session;
 /** The goods that partners tried to record although they were not theirs. */
 @Dependent
 class UnheldGoodsAttemptRepository {
-    record Attempt(ItemNumberRange items, String place, String holder) {}
+    record Attempt(ItemNumberRange items, String place, PartyId holder) {}
 
     private final Session session;
 
@@ -19,7 +21,7 @@ class UnheldGoodsAttemptRepository {
         this.session = session;
     }
 
-    void store(String party, String ref, int first, int last, String act, String place, String holder, long at) {
+    void store(PartyId party, BatchRef ref, int first, int last, String act, String place, PartyId holder, long at) {
         Sql.of(
                         "INSERT INTO refused_attempt (party, ref, first_index, last_index, act, place, holder, attempted_at) VALUES (?)"
                                 + " ON DUPLICATE KEY UPDATE place = IF(place = '', ?, place)",
@@ -28,7 +30,7 @@ class UnheldGoodsAttemptRepository {
                 .execute(session);
     }
 
-    List<Attempt> attemptsOf(String party, String ref) {
+    List<Attempt> attemptsOf(PartyId party, BatchRef ref) {
         return Sql.of(
                         "SELECT first_index, last_index, place, holder FROM refused_attempt WHERE party = ? AND ref = ? ORDER BY attempted_at DESC",
                         party,
@@ -38,6 +40,6 @@ class UnheldGoodsAttemptRepository {
                         row -> new Attempt(
                                 new ItemNumberRange(ref, row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("place"),
-                                row.getString("holder")));
+                                new PartyId(row.getString("holder"))));
     }
 }

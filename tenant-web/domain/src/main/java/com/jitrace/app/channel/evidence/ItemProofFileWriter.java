@@ -58,7 +58,7 @@ class ItemProofFileWriter {
     private ItemProof proof(ItemNumberRange item, IssuedItem issued, Texts text) {
         VerdictSnapshotService.Fixed fixed = verdictSnapshotService.fix(
                 Optional.of(issued.gtin().value()), issued.code().value(), CheckLocation.NONE, text.language());
-        String name = "proof-" + item.ref().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
+        String name = "proof-" + item.ref().value().toLowerCase(Locale.ROOT) + "-" + (item.first() + 1) + ".json";
         return new ItemProof(
                 item,
                 issued.code().value(),

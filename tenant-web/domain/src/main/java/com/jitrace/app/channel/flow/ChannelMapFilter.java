@@ -1,5 +1,6 @@
 package com.jitrace.app.channel.flow;
 
+import com.jitrace.app.identifier.ProductId;
 import java.util.Locale;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Locale;
  * @param partner the party that held the items, or ""
  * @param place ISO 3166 country or region of the checks, or ""
  */
-public record ChannelMapFilter(int days, String product, String partner, String place) {
+public record ChannelMapFilter(int days, ProductId product, String partner, String place) {
     public static final int USUAL_DAYS = 30;
     public static final int DAYS_MAX = 366;
 

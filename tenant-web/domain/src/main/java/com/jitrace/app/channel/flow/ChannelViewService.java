@@ -91,7 +91,8 @@ public class ChannelViewService {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> new Choices(
-                        channelFilterOptionQueries.checkedProducts(filter.product()),
+                        channelFilterOptionQueries.checkedProducts(
+                                filter.product().value()),
                         channelFilterOptionQueries.sightedPartners(filter.partner()),
                         itemCheckRepository.places().stream()
                                 .filter(place -> !place.isEmpty())

@@ -9,6 +9,8 @@ import com.jitrace.app.consumer.scananalysis.CheckSightingRepository;
 import com.jitrace.app.consumer.scananalysis.CityCheckQueries;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -82,7 +84,7 @@ public class FilteredCheckTotalQueries {
 
     /** Selects a period that ends today. Sums are kept only for all of the brand's goods and places together. */
     Selection untilToday(ChannelMapFilter filter, long today) {
-        boolean all = filter.equals(new ChannelMapFilter(filter.days(), "", "", ""));
+        boolean all = filter.equals(new ChannelMapFilter(filter.days(), ProductId.NONE, "", ""));
         return new Selection(filter, today, all && channelMapTotalQueries.areUsable(today));
     }
 
@@ -218,7 +220,8 @@ public class FilteredCheckTotalQueries {
                         voices.keySet(),
                         ofPeriodAndProduct(selection))
                 .sums(session);
-        Map<String, Map<String, OutOfTerritoryItems>> areas = areasOf(selection, voices.keySet(), index);
+        Map<String, Map<String, OutOfTerritoryItems>> areas =
+                areasOf(selection, voices.keySet().stream().map(PartyId::new).collect(Collectors.toSet()), index);
         Map<String, Long> alerts = Sql.of("SELECT partner, COUNT(*) FROM alert WHERE closed_as = 0 GROUP BY partner")
                 .sums(session);
         Map<String, String> names = byKey(
@@ -239,7 +242,7 @@ public class FilteredCheckTotalQueries {
 
     /** For each of these partners, its items by the city or region outside its territory. */
     private Map<String, Map<String, OutOfTerritoryItems>> areasOf(
-            Selection selection, Set<String> partners, String index) {
+            Selection selection, Set<PartyId> partners, String index) {
         Map<String, Map<String, OutOfTerritoryItems>> areas = new HashMap<>();
         voices(
                         index,
@@ -375,7 +378,7 @@ public class FilteredCheckTotalQueries {
                 .andIf(
                         !selection.filter().product().isEmpty(),
                         "product_id = ?",
-                        Sql.ascii(selection.filter().product()));
+                        selection.filter().product());
     }
 
     private <T> Map<String, T> byKey(Sql query, Sql.RowReader<T> value) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.channel.inspection;
 
 import com.jitrace.app.channel.alert.AlertFinding;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -54,7 +55,7 @@ class OnlineSellerMatcher {
     }
 
     /** Whether the seller is authorised for these products; empty for one that is known only as a shop in a street. */
-    Optional<AlertFinding.Reason> reason(SellerInspection visit, List<String> products, long now) {
+    Optional<AlertFinding.Reason> reason(SellerInspection visit, List<ProductId> products, long now) {
         Optional<Address> listing = Address.read(visit.seller());
         String name = SpellingNormaliser.fold(visit.seller());
         List<Site> shops = siteRepository.onlineShops().stream()
@@ -75,7 +76,7 @@ class OnlineSellerMatcher {
                         .filter(any -> online));
     }
 
-    private boolean isAuthorised(Site shop, List<String> products, long now) {
+    private boolean isAuthorised(Site shop, List<ProductId> products, long now) {
         if (shop.closed() || shop.party().isEmpty()) {
             return !shop.closed();
         }

@@ -18,6 +18,9 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.HiddenCodeUrl;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -154,7 +157,7 @@ public class SellerInspectionService {
             for (InspectedItem one : itemsOf(code, visit.area())) {
                 shelf.putIfAbsent(
                         one.item()
-                                .<Object>map(item -> List.of(item.ref(), item.index()))
+                                .<Object>map(item -> List.of(item.ref().value(), item.index()))
                                 .orElse(code),
                         one);
             }
@@ -187,7 +190,7 @@ public class SellerInspectionService {
     /** It names the partner that had the most of the suspect items, or else of all. */
     private AlertFinding finding(SellerInspection visit, List<InspectedItem> shelf) {
         boolean suspect = shelf.stream().anyMatch(InspectedItem::isSuspect);
-        String partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
+        PartyId partner = items(shelf.stream().filter(one -> one.isSuspect() == suspect)).stream()
                 .map(CheckedItem::way)
                 .filter(way -> way.withPartner() && !way.isGone())
                 .collect(Collectors.groupingBy(ItemExpectedLocation::holder, TreeMap::new, Collectors.counting()))
@@ -195,8 +198,8 @@ public class SellerInspectionService {
                 .stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
-                .orElse("");
-        List<String> products = items(shelf.stream()).stream()
+                .orElse(PartyId.NONE);
+        List<ProductId> products = items(shelf.stream()).stream()
                 .map(CheckedItem::productId)
                 .distinct()
                 .toList();
@@ -206,14 +209,14 @@ public class SellerInspectionService {
                 suspect || visit.bought() ? AlertStrength.MEDIUM : AlertStrength.WEAK,
                 partner,
                 products.size() == 1
-                        ? new AlertFinding.Goods(products.getFirst(), "", "", -1)
+                        ? new AlertFinding.Goods(products.getFirst(), "", BatchRef.NONE, -1)
                         : AlertFinding.Goods.MIXED,
                 new AlertFinding.Extent(shelf.size(), 1, visit.place().isEmpty() ? List.of() : List.of(visit.area())),
                 reasons(visit, shelf, products));
     }
 
     private List<AlertFinding.Reason> reasons(
-            SellerInspection visit, List<InspectedItem> shelf, List<String> products) {
+            SellerInspection visit, List<InspectedItem> shelf, List<ProductId> products) {
         // a known city is named as the alert's place, in the reader's language
         String city = AdministrativeDivisions.known(visit.area()) ? "" : visit.city();
         List<AlertFinding.Reason> reasons = new ArrayList<>(List.of(

@@ -10,6 +10,7 @@ import com.jitrace.app.channel.casework.AlertCaseActionKind;
 import com.jitrace.app.channel.casework.CaseStepResult;
 import com.jitrace.app.channel.casework.CaseTimelineEntry;
 import com.jitrace.app.channel.casework.CaseTimelineRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -76,7 +77,7 @@ public class AlertPartnerQuestionService {
             return CaseStepResult.WORDS;
         }
         SignedInUser who = unitOfWork.user();
-        String party = known.get().finding().partner();
+        PartyId party = known.get().finding().partner();
         return unitOfWork.inTransaction(() -> caseTimelineRepository.step(id, alert -> {
             if (!alert.finding().partner().equals(party)) {
                 return CaseStepResult.NOBODY_TO_ASK;

@@ -4,6 +4,7 @@ import static com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter
 import static java.util.Objects.requireNonNullElse;
 
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
@@ -76,7 +77,7 @@ public class CaseQuestion {
         this.id = question.id();
         this.alertId = alertId;
         this.askedBy = askedBy;
-        this.party = question.party();
+        this.party = question.party().value();
         this.brandName = question.brand();
         this.productName = goods.product().isEmpty() ? null : goods.product();
         this.lot = goods.lot().isEmpty() ? null : goods.lot();
@@ -110,7 +111,7 @@ public class CaseQuestion {
     PartnerCaseQuestion withLines(List<CaseItemGroup> lines) {
         return new PartnerCaseQuestion(
                 id,
-                party,
+                new PartyId(party),
                 brandName,
                 new PartnerCaseQuestion.AskedGoods(
                         requireNonNullElse(productName, ""), requireNonNullElse(lot, ""), items, lines),

@@ -2,6 +2,8 @@ package com.jitrace.app.channel.question;
 
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
 import com.jitrace.app.channel.casefacts.CheckPlace;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
@@ -94,7 +96,9 @@ interface CaseQuestionRepository {
                         session(),
                         row -> new CaseItemGroup(
                                 new ItemNumberRange(
-                                        row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")),
+                                        new BatchRef(row.getString("ref")),
+                                        row.getInt("first_index"),
+                                        row.getInt("last_index")),
                                 row.getString("case_number"),
                                 row.getString("pallet_number"),
                                 new CaseItemGroup.Shipment(row.getLong("shipped_at"), "", "", ""),
@@ -109,7 +113,7 @@ interface CaseQuestionRepository {
                 .sums(session());
     }
 
-    default List<Asker> askers(String id, String party) {
+    default List<Asker> askers(String id, PartyId party) {
         return Sql.of(
                         "SELECT a.id, IF(a.assignee = '', q.asked_by, a.assignee) AS account, p.name FROM case_question q JOIN alert a ON a.id = q.alert_id"
                                 + " JOIN partner p ON p.party_id = q.party WHERE q.id = ? AND q.party = ?",

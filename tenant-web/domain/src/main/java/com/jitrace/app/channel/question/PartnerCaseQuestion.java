@@ -2,6 +2,7 @@ package com.jitrace.app.channel.question;
 
 import com.jitrace.app.channel.casefacts.AlertCaseItems;
 import com.jitrace.app.channel.casefacts.CaseItemGroup;
+import com.jitrace.app.identifier.PartyId;
 import java.util.List;
 
 /**
@@ -12,7 +13,7 @@ import java.util.List;
  */
 public record PartnerCaseQuestion(
         String id,
-        String party,
+        PartyId party,
         String brand,
         AskedGoods goods,
         String words,

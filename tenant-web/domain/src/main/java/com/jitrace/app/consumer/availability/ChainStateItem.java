@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.availability;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.gateway.StateProof;
@@ -12,9 +13,9 @@ import java.util.stream.Stream;
  *
  * @param fields empty if nothing was recorded about it, or its index is not known
  */
-record ChainStateItem(ChainGateway chain, String ref, CanonicalJson batch, CanonicalJson fields) {
+record ChainStateItem(ChainGateway chain, BatchRef ref, CanonicalJson batch, CanonicalJson fields) {
     /** Empty if the chain has no such batch. */
-    static Optional<ChainStateItem> read(ChainGateway chain, String ref, Optional<Integer> index) {
+    static Optional<ChainStateItem> read(ChainGateway chain, BatchRef ref, Optional<Integer> index) {
         StateProof proof =
                 chain.state(index.map(known -> "item/" + ref + "/" + known).orElse("batch." + ref));
         return proof.value()

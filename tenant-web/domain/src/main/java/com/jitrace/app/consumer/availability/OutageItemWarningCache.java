@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -89,15 +90,17 @@ class OutageItemWarningCache {
     }
 
     void load(OrganisationId brand) {
-        Set<String> refs =
+        Set<BatchRef> refs =
                 databases.withoutCountingAsUse(() -> databases.readOnly(brand, () -> loadInTransaction(brand)));
-        byRef.asMap().entrySet().removeIf(one -> one.getValue().brand().equals(brand) && !refs.contains(one.getKey()));
+        byRef.asMap()
+                .entrySet()
+                .removeIf(one -> one.getValue().brand().equals(brand) && !refs.contains(new BatchRef(one.getKey())));
     }
 
-    private Set<String> loadInTransaction(OrganisationId brand) {
-        Map<String, List<IndexSpan>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
-        Map<String, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
-        Set<String> refs = Stream.of(
+    private Set<BatchRef> loadInTransaction(OrganisationId brand) {
+        Map<BatchRef, List<IndexSpan>> lost = goodsMarkRepository.newestLostRanges(LOST_RANGES_PER_BRAND_MAX);
+        Map<BatchRef, List<Integer>> copied = checkHistoryRepository.copied(COPIED_CODES_PER_BRAND_MAX);
+        Set<BatchRef> refs = Stream.of(
                         recalledItemQueries.partlyRecalledBatches(),
                         List.copyOf(lost.keySet()),
                         itemEventRepository.ownBatchesWith("stolen"),
@@ -106,13 +109,13 @@ class OutageItemWarningCache {
                 .distinct()
                 .limit(BATCHES_PER_BRAND_MAX)
                 .collect(Collectors.toSet());
-        for (String ref : refs) {
+        for (BatchRef ref : refs) {
             find(ref)
                     .filter(batch -> batch.brand().equals(brand))
                     .map(WarnedBatch::locator)
                     .or(() -> codeLookup.locator(brand, ref))
                     .ifPresent(locator -> byRef.put(
-                            ref,
+                            ref.value(),
                             new WarnedBatch(
                                     brand,
                                     locator,
@@ -122,7 +125,7 @@ class OutageItemWarningCache {
         return refs;
     }
 
-    private Optional<WarnedBatch> find(String ref) {
-        return Optional.ofNullable(byRef.getIfPresent(ref));
+    private Optional<WarnedBatch> find(BatchRef ref) {
+        return Optional.ofNullable(byRef.getIfPresent(ref.value()));
     }
 }

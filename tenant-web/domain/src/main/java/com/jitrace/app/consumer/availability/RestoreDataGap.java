@@ -37,7 +37,7 @@ public record RestoreDataGap(long backupAt, long restoredAt, boolean losesEntrie
             }
             boolean lost = (recent && losesEntries)
                     || Code.read(verdict.code())
-                            .filter(code -> incomplete.contains(code.ref()))
+                            .filter(code -> incomplete.contains(code.ref().value()))
                             .isPresent();
             return note(VerdictWording.RECORDS_LOST, verdict.state() == VerdictState.UNKNOWN && lost);
         } else if (losesEntries) {
@@ -45,7 +45,7 @@ public record RestoreDataGap(long backupAt, long restoredAt, boolean losesEntrie
         }
         return note(
                 VerdictWording.DETAILS_LOST,
-                (recent && incomplete.contains(verdict.item().get().productId())) || hasStepOf(verdict));
+                (recent && incomplete.contains(verdict.item().get().productId().value())) || hasStepOf(verdict));
     }
 
     boolean hasStepOf(Verdict verdict) {

@@ -70,7 +70,8 @@ class VerdictRestoreCaveatAdder {
     }
 
     private boolean concerns(RestoreDataGap gap, IssuedItem item) {
-        return gap.incomplete().contains(item.productId()) || !codeLookup.isOrderedAfter(item, gap.restoredAt());
+        return gap.incomplete().contains(item.productId().value())
+                || !codeLookup.isOrderedAfter(item, gap.restoredAt());
     }
 
     /** Marks of stolen goods and copied codes are not on the chain, so only the brand knows which items had one. */

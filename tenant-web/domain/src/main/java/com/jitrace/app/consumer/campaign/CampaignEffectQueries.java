@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.campaign;
 import com.jitrace.app.consumer.campaign.CampaignEffect.ScanRate;
 import com.jitrace.app.consumer.scananalysis.ScannedItemQueries;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.release.ReleasedItemQueries;
 import jakarta.enterprise.context.Dependent;
@@ -41,7 +42,7 @@ class CampaignEffectQueries {
         if (last.isBefore(first) || !ScannedItemQueries.areKept(first, today)) {
             return Optional.empty();
         }
-        Sql batches = ReleasedItemQueries.batchesOf(campaign.getProductId().orElse(""));
+        Sql batches = ReleasedItemQueries.batchesOf(campaign.getProductId().orElse(ProductId.NONE));
         long end = last.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
         List<String> countries =
                 campaign.getMarkets().stream().map(AreaHierarchy::country).toList();

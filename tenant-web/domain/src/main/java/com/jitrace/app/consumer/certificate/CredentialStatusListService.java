@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.certificate;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -83,8 +84,8 @@ public class CredentialStatusListService {
     }
 
     /** A signed list; empty for an unknown batch or purpose. */
-    public Optional<byte[]> list(String ref, String purpose, int number, boolean jwt) {
-        if (!PURPOSES.contains(purpose) || number < 0 || !ref.matches("[0-9A-Z]{5}")) {
+    public Optional<byte[]> list(BatchRef ref, String purpose, int number, boolean jwt) {
+        if (!PURPOSES.contains(purpose) || number < 0 || !ref.value().matches("[0-9A-Z]{5}")) {
             return Optional.empty();
         }
         String address = address(ref, purpose, number, jwt);
@@ -97,7 +98,7 @@ public class CredentialStatusListService {
         });
     }
 
-    private List<Integer> setBits(OrganisationId brand, String ref, String purpose, int number) {
+    private List<Integer> setBits(OrganisationId brand, BatchRef ref, String purpose, int number) {
         long first = (long) number * BITS;
         long last = first + BITS - 1;
         List<Long> leaves = databases.inTransaction(
@@ -119,7 +120,7 @@ public class CredentialStatusListService {
         return jwt ? issuer.asJwt(list) : issuer.withProof(list);
     }
 
-    private String address(String ref, String purpose, long number, boolean jwt) {
+    private String address(BatchRef ref, String purpose, long number, boolean jwt) {
         return base + "/api/v1/certificates/status/" + ref + "/" + purpose + "/" + number + (jwt ? "?format=jwt" : "");
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.certificate;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -53,7 +54,7 @@ public class OwnerCertificateSigningKeys {
     }
 
     private byte[] seed(OrganisationId brand) {
-        String party = organisationDirectory.ownParty(brand).orElseThrow().id();
+        PartyId party = organisationDirectory.ownParty(brand).orElseThrow().id();
         return databases.inTransaction(
                 brand,
                 () -> keyring.seed(

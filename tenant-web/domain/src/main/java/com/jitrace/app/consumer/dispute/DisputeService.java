@@ -70,8 +70,8 @@ public class DisputeService {
         }
         String id = idGenerator.next();
         openCase(id, item, key, words);
-        eventPublisher.publish(
-                new DisputeOpenedEvent(id, item.issued().ref(), item.issued().index()));
+        eventPublisher.publish(new DisputeOpenedEvent(
+                id, item.issued().ref().value(), item.issued().index()));
         return OwnerRequestResult.of(DisputeCase.Outcome.OPEN);
     }
 

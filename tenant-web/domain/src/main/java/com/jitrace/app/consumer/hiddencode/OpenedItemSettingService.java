@@ -7,6 +7,8 @@ import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -43,7 +45,7 @@ public class OpenedItemSettingService {
         this.ownableItemFinder = ownableItemFinder;
     }
 
-    public boolean isWatched(String productId) {
+    public boolean isWatched(ProductId productId) {
         return productCatalogue
                 .find(unitOfWork.user().organisation(), productId)
                 .filter(Product::recordsUnsealing)
@@ -52,7 +54,7 @@ public class OpenedItemSettingService {
 
     /** Items that have had a voucher count as opened from then on. False for a product that is not the brand's. */
     @Allowed(Role.BRAND_ADMIN)
-    public boolean setWatched(String productId, boolean watched) {
+    public boolean setWatched(ProductId productId, boolean watched) {
         OrganisationId brand = unitOfWork.user().organisation();
         if (productCatalogue.find(brand, productId).isEmpty()) {
             return false;
@@ -68,19 +70,19 @@ public class OpenedItemSettingService {
     }
 
     /** The verdict on one of the brand's items, if that is opened. */
-    public Optional<Verdict> findOpened(String ref, int index) {
+    public Optional<Verdict> findOpened(BatchRef ref, int index) {
         return opened(ref, index).map(OwnableItem::verdict);
     }
 
     /** False unless it is an opened item of the brand. */
     @Allowed(Role.BRAND_ADMIN)
-    public boolean withdraw(String ref, int index) {
+    public boolean withdraw(BatchRef ref, int index) {
         Optional<OwnableItem> item = opened(ref, index);
         item.ifPresent(found -> unsealing.withdraw(found, unitOfWork.user().accountId()));
         return item.isPresent();
     }
 
-    private Optional<OwnableItem> opened(String ref, int index) {
+    private Optional<OwnableItem> opened(BatchRef ref, int index) {
         return ownableItemFinder
                 .findOwn(unitOfWork.user().organisation(), ref, index)
                 .filter(item -> item.verdict().unsealing().isPresent());

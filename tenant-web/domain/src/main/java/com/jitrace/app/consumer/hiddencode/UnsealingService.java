@@ -17,6 +17,7 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.document.CommitmentFactory;
@@ -80,7 +81,7 @@ class UnsealingService {
                     area,
                     ItemUnsealing.hashOf(visit.browserSecret(), item.verdict().code()));
             if (!databases.inTransaction(
-                    item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : ""))) {
+                    item.issued().brand(), () -> add(item, first, way.withPartner() ? way.holder() : PartyId.NONE))) {
                 return false;
             }
             checkCountWorker.count(item.checked(), visit, location);
@@ -88,16 +89,16 @@ class UnsealingService {
         return true;
     }
 
-    private boolean add(OwnableItem item, ItemUnsealing first, String partner) {
+    private boolean add(OwnableItem item, ItemUnsealing first, PartyId partner) {
         IssuedItem issued = item.issued();
         boolean added = openedItemRepository.addFirst(issued.ref(), issued.index(), first, partner);
         if (added) {
             submitOpened(item, first);
             eventPublisher.publish(new ItemOpenedEvent(
-                    issued.ref(),
+                    issued.ref().value(),
                     issued.index(),
-                    issued.productId(),
-                    partner,
+                    issued.productId().value(),
+                    partner.value(),
                     first.openedOn(),
                     first.area(),
                     first.openedAt()));
@@ -116,7 +117,8 @@ class UnsealingService {
         databases.inTransaction(issued.brand(), () -> {
             openedItemRepository.withdraw(issued.ref(), issued.index());
             submit(item, UnsealingObservation.WITHDRAWN, EventDetails.none());
-            eventPublisher.publish(new UnsealingWithdrawnEvent(issued.ref(), issued.index(), account, item.now()));
+            eventPublisher.publish(
+                    new UnsealingWithdrawnEvent(issued.ref().value(), issued.index(), account, item.now()));
             return true;
         });
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.SuspensionQueries;
@@ -24,7 +25,7 @@ public class BrandNewsService {
     static final int NEWS_A_WEEK_MAX = 6;
 
     /** Without a product or a language it is for all. */
-    public record NewsDraft(Optional<String> product, Optional<Language> language, String title, String text) {}
+    public record NewsDraft(Optional<ProductId> product, Optional<Language> language, String title, String text) {}
 
     private final UnitOfWork unitOfWork;
     private final OwnerMessageWorker ownerMessageWorker;
@@ -68,7 +69,8 @@ public class BrandNewsService {
     }
 
     private Optional<AfterSalesRefusal> queue(NewsDraft draft) {
-        String product = AsciiColumn.searchValue(draft.product().orElse("").strip());
+        String product = AsciiColumn.searchValue(
+                draft.product().orElse(ProductId.NONE).value().strip());
         String language = draft.language().map(Language::stored).orElse("");
         List<String> content =
                 List.of(product, language, draft.title().strip(), draft.text().strip());
@@ -79,8 +81,8 @@ public class BrandNewsService {
         } else if (lately.size() >= NEWS_A_WEEK_MAX) {
             return Optional.of(AfterSalesRefusal.NEWS_TOO_OFTEN);
         }
-        List<OwnerMessageRepository.Target> audience =
-                ownerContactRepository.newsAudience(draft.product().map(typed -> product), draft.language());
+        List<OwnerMessageRepository.Target> audience = ownerContactRepository.newsAudience(
+                draft.product().map(typed -> new ProductId(product)), draft.language());
         if (audience.isEmpty()) {
             return Optional.of(AfterSalesRefusal.NO_AUDIENCE);
         }

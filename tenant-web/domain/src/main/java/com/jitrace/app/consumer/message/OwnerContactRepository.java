@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -180,9 +182,12 @@ class OwnerContactRepository implements RestoredLinkOwner {
     }
 
     /** Those who want news, of one product and in one language if these are given. */
-    List<OwnerMessageRepository.Target> newsAudience(Optional<String> productId, Optional<Language> language) {
+    List<OwnerMessageRepository.Target> newsAudience(Optional<ProductId> productId, Optional<Language> language) {
         return audience(Sql.of("news")
-                .andIf(productId.isPresent(), "ref IN (?)", ChainRecordStatusQueries.batchesOf(productId.orElse("")))
+                .andIf(
+                        productId.isPresent(),
+                        "ref IN (?)",
+                        ChainRecordStatusQueries.batchesOf(productId.orElse(ProductId.NONE)))
                 .andIf(
                         language.isPresent(),
                         "language = ?",
@@ -201,7 +206,7 @@ class OwnerContactRepository implements RestoredLinkOwner {
         return audience(about(item));
     }
 
-    List<OwnerMessageRepository.Target> audienceOfBatches(Set<String> refs) {
+    List<OwnerMessageRepository.Target> audienceOfBatches(Set<BatchRef> refs) {
         return audience(Sql.of("ref IN (?)", refs));
     }
 

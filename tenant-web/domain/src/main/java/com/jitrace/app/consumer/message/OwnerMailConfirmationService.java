@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -41,7 +42,7 @@ public class OwnerMailConfirmationService {
     public OwnerRequestResult<Integer> answer(String token, MailChoice choice) {
         Matcher parts = LINK.matcher(token);
         Optional<OrganisationId> brand =
-                parts.matches() ? codeBatchIssuerRepository.owner(parts.group(1)) : Optional.empty();
+                parts.matches() ? codeBatchIssuerRepository.owner(new BatchRef(parts.group(1))) : Optional.empty();
         int items = brand.map(found -> databases.inTransaction(found, () -> apply(parts.group(2), choice)))
                 .orElse(0);
         return items == 0 ? OwnerRequestRefusalReason.MAIL_LINK.answer() : OwnerRequestResult.of(items);

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.message;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -68,7 +69,7 @@ class OwnerMessageWording {
         Texts text = Texts.in(to.language());
         String key = "owner-message." + topic.kind();
         String product = readModelQueries
-                .batch(to.item().batch())
+                .batch(new BatchRef(to.item().batch()))
                 .flatMap(batch -> productRepository.find(batch.productId()))
                 .map(found -> found.sheet().words(text).name())
                 .orElse(brand);

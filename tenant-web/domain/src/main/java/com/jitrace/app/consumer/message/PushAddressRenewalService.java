@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.consumer.push.PushAddress;
 import com.jitrace.app.consumer.push.PushSender;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,8 +41,9 @@ public class PushAddressRenewalService {
      *
      * @param batches of the owner's items, which lead to their brands
      */
-    public OwnerRequestResult<Integer> renew(List<String> batches, String earlier, String renewed) {
-        if (batches.size() > BATCHES_MAX || !batches.stream().allMatch(ref -> ref.matches("[0-9A-Z]{5}"))) {
+    public OwnerRequestResult<Integer> renew(List<BatchRef> batches, String earlier, String renewed) {
+        if (batches.size() > BATCHES_MAX
+                || !batches.stream().allMatch(ref -> ref.value().matches("[0-9A-Z]{5}"))) {
             return OwnerRequestRefusalReason.WORDS.answer();
         } else if (earlier.equals(renewed)
                 || PushAddress.read(renewed).filter(push::allows).isEmpty()) {

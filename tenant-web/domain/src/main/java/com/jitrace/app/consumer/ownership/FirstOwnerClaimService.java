@@ -170,9 +170,9 @@ public class FirstOwnerClaimService {
             ownerActSubmitter.alone(item, () -> {
                 ownerClaimRightRepository.noteCodeKnown(item);
                 eventPublisher.publish(new UnreleasedItemClaimAttemptedEvent(
-                        item.issued().ref(),
+                        item.issued().ref().value(),
                         item.issued().index(),
-                        item.issued().productId()));
+                        item.issued().productId().value()));
                 return true;
             });
         }
@@ -186,7 +186,8 @@ public class FirstOwnerClaimService {
         EventPlace place = new EventPlace(purchase.region().substring(0, 2), purchase.region(), Optional.of(opening));
         return new ObserveStatement(
                 EventGoods.items(
-                        item.issued().ref(), IndexRanges.ofIndices(item.issued().index())),
+                        item.issued().ref().value(),
+                        IndexRanges.ofIndices(item.issued().index())),
                 "purchase",
                 EventDetails.none().withPlace(place));
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.ownership;
 import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.chain.entry.ItemReference;
@@ -20,11 +21,11 @@ import java.util.regex.Pattern;
  * @param chain id of the chain, which each signature names
  * @param brandParty the party that carries the owner's statements
  */
-public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checked, String chain, String brandParty) {
+public record OwnableItem(Verdict verdict, IssuedItem issued, CheckedItem checked, String chain, PartyId brandParty) {
     private static final Pattern SIGNATURE = Pattern.compile("[A-Za-z0-9+/]{85}[AQgw]==");
 
     public ItemReference name() {
-        return new ItemReference(issued.ref(), issued.index());
+        return new ItemReference(issued.ref().value(), issued.index());
     }
 
     /** The name as it appears in tables and signed texts. */

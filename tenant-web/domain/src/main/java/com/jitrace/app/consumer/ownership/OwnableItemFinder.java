@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -69,7 +70,7 @@ public class OwnableItemFinder {
     }
 
     /** An item by its number, for the staff of its brand. */
-    public Optional<OwnableItem> findOwn(OrganisationId brand, String ref, int index) {
+    public Optional<OwnableItem> findOwn(OrganisationId brand, BatchRef ref, int index) {
         return itemCodeAccessService
                 .item(brand, ref, index)
                 .flatMap(item -> find(item.code().value()));
@@ -84,8 +85,8 @@ public class OwnableItemFinder {
     /** Only for a name from a stored dispute, link or certificate, which the caller has opened with its own right or secret. */
     public Optional<OwnableItem> findStored(ItemReference name) {
         return itemCodeAccessService
-                .findBatch(name.batch())
-                .flatMap(batch -> itemCodeAccessService.item(batch.brand(), name.batch(), name.index()))
+                .findBatch(new BatchRef(name.batch()))
+                .flatMap(batch -> itemCodeAccessService.item(batch.brand(), new BatchRef(name.batch()), name.index()))
                 .flatMap(item -> find(item.code().value()));
     }
 }

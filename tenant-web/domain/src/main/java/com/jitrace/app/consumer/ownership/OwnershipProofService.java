@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.ownership;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
@@ -112,7 +113,7 @@ public class OwnershipProofService {
     public Optional<OpenLink> find(String number) {
         return Optional.of(number)
                 .filter(given -> given.matches("[0-9A-Z]{5}[0-9a-f]{20}"))
-                .flatMap(given -> codeBatchIssuerRepository.owner(given.substring(0, REF_CHARACTERS)))
+                .flatMap(given -> codeBatchIssuerRepository.owner(new BatchRef(given.substring(0, REF_CHARACTERS))))
                 .flatMap(brand -> databases.inTransaction(brand, () -> ownerProofLinkRepository.find(number)))
                 .flatMap(row -> ownableItemFinder
                         .findStored(row.item())

@@ -39,12 +39,12 @@ public record SuspiciousOwnerClaimEvent(
             return Optional.empty();
         }
         return Optional.of(new SuspiciousOwnerClaimEvent(
-                item.ref(),
+                item.ref().value(),
                 item.index(),
                 sequence,
-                item.productId(),
+                item.productId().value(),
                 item.lot(),
-                way.withPartner() ? way.holder() : "",
+                way.withPartner() ? way.holder().value() : "",
                 place,
                 way.lastRegion(),
                 Math.round(kilometres),

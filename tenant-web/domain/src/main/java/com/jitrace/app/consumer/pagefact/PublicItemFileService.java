@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.pagefact;
 import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,7 +31,7 @@ public class PublicItemFileService {
         this.mediaFileQueries = mediaFileQueries;
     }
 
-    public Optional<MediaFile> find(OrganisationId brand, String ref, int index, String hash) {
+    public Optional<MediaFile> find(OrganisationId brand, BatchRef ref, int index, String hash) {
         return databases.readOnly(
                 brand,
                 () -> publicStepAndFileReader.of(enabledPackCache.of().own(), ref, index).stream()

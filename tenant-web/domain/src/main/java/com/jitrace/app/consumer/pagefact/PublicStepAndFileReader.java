@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.pagefact;
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.goods.context.RecordedStepReader;
 import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.attachment.FileAttachment;
 import com.jitrace.app.supply.attachment.ItemAttachedFileReader;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -35,7 +36,7 @@ public class PublicStepAndFileReader {
     }
 
     /** In the order of the rules' {@code page}. A brand that lists no such fact costs no statement. */
-    public List<PublishedItemFact> of(BrandOwnRulePack rules, String ref, int index) {
+    public List<PublishedItemFact> of(BrandOwnRulePack rules, BatchRef ref, int index) {
         List<Fact> listed = listed(rules).toList();
         if (listed.isEmpty()) {
             return List.of();

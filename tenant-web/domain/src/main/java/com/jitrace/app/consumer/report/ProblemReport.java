@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.report;
 
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.mail.MailRecipient;
 import com.jitrace.app.text.Language;
 import jakarta.persistence.Entity;
@@ -97,19 +99,19 @@ public class ProblemReport {
 
     /** Names the item, in the database of its brand. */
     void concern(IssuedItem item) {
-        this.ref = item.ref();
+        this.ref = item.ref().value();
         this.itemIndex = item.index();
-        this.productId = item.productId();
+        this.productId = item.productId().value();
     }
 
     /** Names the product of an item without a valid code, in the database of its brand. */
-    void concernProduct(String id) {
-        this.productId = id;
+    void concernProduct(ProductId id) {
+        this.productId = id.value();
     }
 
     /** The item's batch, or "" when the item is not known. */
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     /** The item's index in its batch, or -1. */
@@ -118,8 +120,8 @@ public class ProblemReport {
     }
 
     /** The item's product; "" for the operators' reports. */
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     /** Stores how to contact the consumer; it is deleted when the report is closed. */

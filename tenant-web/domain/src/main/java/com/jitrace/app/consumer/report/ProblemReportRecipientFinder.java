@@ -7,6 +7,7 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 class ProblemReportRecipientFinder {
     /** @param item empty if only the GTIN led to the brand */
-    record Brand(OrganisationId id, String productId, Optional<IssuedItem> item) {}
+    record Brand(OrganisationId id, ProductId productId, Optional<IssuedItem> item) {}
 
     private final OrganisationDirectory organisationDirectory;
     private final CodeLookup codeLookup;

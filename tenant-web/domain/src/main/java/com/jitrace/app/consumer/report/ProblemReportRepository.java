@@ -263,7 +263,7 @@ public class ProblemReportRepository {
         return Sql.of("TRUE")
                 .andIf(!filter.status().isEmpty(), "r.status = ?", Sql.ascii(filter.status()))
                 .andIf(!filter.kind().isEmpty(), "r.kind = ?", Sql.ascii(filter.kind()))
-                .andIf(!filter.productId().isEmpty(), "r.product_id = ?", Sql.ascii(filter.productId()))
+                .andIf(!filter.productId().isEmpty(), "r.product_id = ?", filter.productId())
                 .andIf(
                         !filter.text().isEmpty(),
                         "r.reference = ? OR CONCAT_WS(' ', r.serial, r.details, r.shop, r.city) LIKE ?"

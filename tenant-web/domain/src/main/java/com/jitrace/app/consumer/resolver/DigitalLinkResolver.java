@@ -3,6 +3,8 @@ package com.jitrace.app.consumer.resolver;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -73,16 +75,16 @@ public class DigitalLinkResolver {
     private Optional<Found> byHash(String gtin) {
         String key =
                 "gtin." + Hash.over(gtin.getBytes(StandardCharsets.US_ASCII)).hex();
-        Optional<String> product = chain.state(key).value().map(value -> value.text("product"));
+        Optional<ProductId> product = chain.state(key).value().map(value -> new ProductId(value.text("product")));
         return product.flatMap(id -> brand(id)
                 .flatMap(brand -> productCatalogue
                         .find(brand, id)
                         .map(known -> new Found(known, organisationDirectory.find(brand)))));
     }
 
-    private Optional<OrganisationId> brand(String product) {
+    private Optional<OrganisationId> brand(ProductId product) {
         Optional<CanonicalJson> value = chain.state("product." + product).value();
-        return value.flatMap(known -> organisationDirectory.partyById(known.text("brand")))
+        return value.flatMap(known -> organisationDirectory.partyById(new PartyId(known.text("brand"))))
                 .map(Party::organisation);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class ChannelMapTotalChanges {
 
     /** An item that was checked outside its partner's territory. */
     record Sighting(
-            String ref,
+            BatchRef ref,
             int itemIndex,
             int epochDay,
             boolean guessed,
@@ -31,7 +32,7 @@ final class ChannelMapTotalChanges {
     record Checks(int epochDay, String place, long checks, long guessed) {}
 
     /** @param day 0 unless each day is a group of its own */
-    private record ItemInGroup(String ref, int item, ChannelMapTotalKind kind, String name, int day) {}
+    private record ItemInGroup(BatchRef ref, int item, ChannelMapTotalKind kind, String name, int day) {}
 
     private record Row(ChannelMapTotalKind kind, int days, int firstDay, String name) {}
 

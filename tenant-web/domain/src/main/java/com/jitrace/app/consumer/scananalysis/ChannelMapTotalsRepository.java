@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -27,7 +28,7 @@ final class ChannelMapTotalsRepository {
         COMPLETE
     }
 
-    record Progress(Stage stage, int lastDay, String lastRef, int lastItem, long checksVersion) {
+    record Progress(Stage stage, int lastDay, BatchRef lastRef, int lastItem, long checksVersion) {
         boolean hasDay(int day) {
             return stage == Stage.CHECKS ? day <= lastDay : stage != Stage.CLEARING;
         }
@@ -85,7 +86,10 @@ final class ChannelMapTotalsRepository {
     /** The same for the items of some rows of {@code item_sighting}. */
     void willChange(Sql sightings) {
         willChange(Sql.of("SELECT DISTINCT ref, item_index FROM item_sighting WHERE ? FOR UPDATE", sightings)
-                .list(session, row -> new CheckHistoryRepository.Item(row.getString("ref"), row.getInt("item_index"))));
+                .list(
+                        session,
+                        row -> new CheckHistoryRepository.Item(
+                                new BatchRef(row.getString("ref")), row.getInt("item_index"))));
     }
 
     /** Call it once, after all changes. */
@@ -174,7 +178,10 @@ final class ChannelMapTotalsRepository {
                         "SELECT ref, item_index FROM item_sighting FORCE INDEX (PRIMARY) WHERE ? ORDER BY ref, item_index LIMIT 1 OFFSET ?",
                         later,
                         PORTION_ROWS)
-                .first(session, row -> new CheckHistoryRepository.Item(row.getString("ref"), row.getInt("item_index")))
+                .first(
+                        session,
+                        row -> new CheckHistoryRepository.Item(
+                                new BatchRef(row.getString("ref")), row.getInt("item_index")))
                 .ifPresentOrElse(
                         last -> {
                             Sql portion = later.andIf(

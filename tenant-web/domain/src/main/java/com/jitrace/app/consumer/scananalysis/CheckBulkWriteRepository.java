@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.scananalysis;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.site.SiteFinder;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -273,7 +274,7 @@ final class CheckBulkWriteRepository {
         if (fits && place.region().isEmpty()) {
             return Optional.empty();
         }
-        String holder = item.way().holder();
+        PartyId holder = item.way().holder();
         String origin = item.way().origin();
         String division = division(item.way(), location);
         if (concern == CheckConcern.OUTSIDE) {
@@ -302,11 +303,11 @@ final class CheckBulkWriteRepository {
                 ? Optional.empty()
                 : Optional.of(new SuspiciousCheckEvent(
                         concern.name(),
-                        item.ref(),
+                        item.ref().value(),
                         item.index(),
-                        item.productId(),
+                        item.productId().value(),
                         item.lot(),
-                        holder,
+                        holder.value(),
                         place.region(),
                         division,
                         place.guessed()));

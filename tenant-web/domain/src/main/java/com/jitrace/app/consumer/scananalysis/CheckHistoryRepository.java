@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,7 +42,7 @@ public class CheckHistoryRepository {
                     Stream.of(ScoreCause.values()).map(ScoreCause::column))
             .toList();
 
-    record Item(String ref, int index) {}
+    record Item(BatchRef ref, int index) {}
 
     private final Session session;
     private final NewlyCheckedItemLogRepository newlyCheckedItemLogRepository;
@@ -53,29 +54,29 @@ public class CheckHistoryRepository {
     }
 
     /** The history with its points as of this time, in milliseconds since 1970. */
-    public CheckHistory of(String ref, int index, long now) {
+    public CheckHistory of(BatchRef ref, int index, long now) {
         return read(List.of(new Item(ref, index)), "")
                 .getOrDefault(new Item(ref, index), CheckHistory.NONE)
                 .on(Duration.ofMillis(now).toDays());
     }
 
     /** Stores what the brand says about a code; the item's page follows at once. */
-    public void mark(String ref, int index, CodeCopyMark mark, long now) {
+    public void mark(BatchRef ref, int index, CodeCopyMark mark, long now) {
         Map<Item, CheckHistory> histories = lock(List.of(new Item(ref, index)));
         histories.replaceAll((item, history) -> history.marked(mark, now));
         store(histories);
     }
 
     /** The codes that the brand has marked as copied, by batch. */
-    public Map<String, List<Integer>> copied(int codesMax) {
+    public Map<BatchRef, List<Integer>> copied(int codesMax) {
         return Sql.of("SELECT ref, item_index FROM item_check_sum WHERE mark = 'COPIED' LIMIT ?", codesMax)
-                .list(session, row -> new Item(row.getString("ref"), row.getInt("item_index")))
+                .list(session, row -> new Item(new BatchRef(row.getString("ref")), row.getInt("item_index")))
                 .stream()
                 .collect(Collectors.groupingBy(Item::ref, Collectors.mapping(Item::index, Collectors.toList())));
     }
 
     /** Which of so many items have a history, counted from the first. */
-    BitSet among(String ref, int first, int count) {
+    BitSet among(BatchRef ref, int first, int count) {
         BitSet found = new BitSet();
         Sql.of(
                         "SELECT item_index FROM item_check_sum WHERE ref = ? AND item_index >= ? AND item_index < ?",
@@ -143,7 +144,10 @@ public class CheckHistoryRepository {
                 .toList();
         Map<Item, CheckHistory> histories = new HashMap<>();
         Sql.of("SELECT * FROM item_check_sum FORCE INDEX (PRIMARY) WHERE ?" + lock, Sql.joined(" OR ", keys))
-                .list(session, row -> Map.entry(new Item(row.getString("ref"), row.getInt("item_index")), history(row)))
+                .list(
+                        session,
+                        row -> Map.entry(
+                                new Item(new BatchRef(row.getString("ref")), row.getInt("item_index")), history(row)))
                 .forEach(one -> histories.put(one.getKey(), one.getValue()));
         return histories;
     }
@@ -180,7 +184,7 @@ public class CheckHistoryRepository {
     }
 
     /** The places of an item's checks, also the guessed ones, the most frequent first. */
-    public List<String> places(String ref, int index) {
+    public List<String> places(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT place FROM (SELECT region AS place, checks FROM item_check WHERE ref = ? AND item_index = ? UNION ALL"
                                 + " SELECT place, checks FROM item_check_day WHERE ref = ? AND item_index = ? AND guessed) c"
@@ -193,7 +197,7 @@ public class CheckHistoryRepository {
     }
 
     /** How many of an item's checks were not the first of their day. One person seldom makes those. */
-    public long furtherChecksOfDays(String ref, int index) {
+    public long furtherChecksOfDays(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT SUM(checks) - COUNT(DISTINCT epoch_day) FROM item_check_day WHERE ref = ? AND item_index = ? AND checks > 0",
                         ref,

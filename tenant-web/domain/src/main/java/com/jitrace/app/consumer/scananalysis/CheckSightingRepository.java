@@ -1,5 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -58,16 +61,16 @@ public class CheckSightingRepository {
      * @param holder the party that had all of them, or ""
      * @param productId the product of all of them, or ""
      */
-    public record Sum(int items, int times, int lots, String holder, String productId) {}
+    public record Sum(int items, int times, int lots, String holder, ProductId productId) {}
 
     /** Goods without a lot are grouped by their batch, so either {@code lot} or {@code ref} is "". */
-    public record PartnerLot(String holder, String productId, String lot, String ref) {
+    public record PartnerLot(PartyId holder, ProductId productId, String lot, BatchRef ref) {
         public static PartnerLot of(SuspiciousCheckEvent sighted) {
             return new PartnerLot(
-                    sighted.holder(),
-                    sighted.product(),
+                    new PartyId(sighted.holder()),
+                    new ProductId(sighted.product()),
                     sighted.lot(),
-                    sighted.lot().isEmpty() ? sighted.batch() : "");
+                    sighted.lot().isEmpty() ? new BatchRef(sighted.batch()) : BatchRef.NONE);
         }
     }
 

@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 
@@ -14,9 +16,9 @@ import com.jitrace.app.sync.readmodel.ItemState;
  */
 public record CheckedItem(
         OrganisationId brand,
-        String ref,
+        BatchRef ref,
         int index,
-        String productId,
+        ProductId productId,
         String lot,
         String stage,
         long saleLeaf,

@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.scananalysis;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -35,7 +36,7 @@ public class CheckedItemCache {
         }
     }
 
-    private record PageKey(Position brand, String ref, int number) {}
+    private record PageKey(Position brand, BatchRef ref, int number) {}
 
     private final Cache<OrganisationId, Position> positions = Caffeine.newBuilder()
             .maximumSize(BRANDS_MAX)
@@ -59,7 +60,7 @@ public class CheckedItemCache {
     }
 
     /** Like {@link CheckHistoryRepository#of}; a first check at another web node shows after the {@link QueryCache}'s delay. Call it without a transaction. */
-    public CheckHistory of(OrganisationId brand, String ref, int index, long now) {
+    public CheckHistory of(OrganisationId brand, BatchRef ref, int index, long now) {
         long last = cache.get(
                 NewlyCheckedItemLogRepository.LAST_NUMBER, List.of(), newlyCheckedItemLogRepository::lastNumber);
         PageKey key = new PageKey(positions.get(brand, unknown -> new Position(last)), ref, index / PAGE_ITEMS);

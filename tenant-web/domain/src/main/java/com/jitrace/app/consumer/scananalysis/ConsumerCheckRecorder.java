@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.organisation.key.Keyring;
@@ -68,8 +69,8 @@ public class ConsumerCheckRecorder {
                     item, add(rows, Objects.requireNonNull(histories.get(item)), ofItem, thresholds, keys)));
             rows.store();
             rows.sighted().stream()
-                    .filter(sighted -> Objects.requireNonNull(histories.get(
-                                            new CheckHistoryRepository.Item(sighted.batch(), sighted.item())))
+                    .filter(sighted -> Objects.requireNonNull(histories.get(new CheckHistoryRepository.Item(
+                                            new BatchRef(sighted.batch()), sighted.item())))
                                     .sources()
                             > 1)
                     .filter(sighted -> checkSightingRepository.ofEvent(sighted).hasSecondSource())
@@ -110,7 +111,7 @@ public class ConsumerCheckRecorder {
         if (score.level() != SuspicionLevel.NONE && watched && !told) {
             int points = (int) Math.round(score.total());
             eventPublisher.publish(new CodeSuspectedEvent(
-                    item.ref(),
+                    item.ref().value(),
                     item.index(),
                     history.checks(),
                     points,

@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.AdministrativeDivisions;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,7 +21,7 @@ public class DiversionDestinationQueries {
     private static final String NAMED = "concern IN ('NONE', 'OUTSIDE') AND NOT guessed";
     private static final String OUTSIDE_AT_HOME = "concern = 'OUTSIDE' AND NOT guessed AND NOT abroad";
 
-    public record Route(String holder, String destination) {}
+    public record Route(PartyId holder, String destination) {}
 
     /** The columns of a sighting that decide its destination. */
     public record Place(String place, String origin, String division, boolean guessed, boolean abroad) {}
@@ -57,7 +58,7 @@ public class DiversionDestinationQueries {
     public Optional<Route> routeOf(SuspiciousCheckEvent sighted) {
         return checkSightingRepository.ofEvent(sighted).and(OUTSIDE_AT_HOME).mostFrequent(DESTINATION, 1).stream()
                 .findFirst()
-                .map(destination -> new Route(sighted.holder(), destination));
+                .map(destination -> new Route(new PartyId(sighted.holder()), destination));
     }
 
     /** Returns the routes that so many items took in the period. */
@@ -92,7 +93,7 @@ public class DiversionDestinationQueries {
     }
 
     /** The partner's unsold items that were checked with a place in the period. */
-    public CheckSightingRepository ofPartner(String party, Period period) {
+    public CheckSightingRepository ofPartner(PartyId party, Period period) {
         return checkSightingRepository.where(Sql.of("holder = ? AND ? AND " + NAMED, party, inPeriod(period)));
     }
 

@@ -5,6 +5,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.PartyId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
  * @param partnerEnded whether the holder is a partner without any authorisation in force
  */
 public record ItemExpectedLocation(
-        String holder,
+        PartyId holder,
         boolean withPartner,
         LastRecord lastRecord,
         Destination destination,
@@ -32,7 +33,7 @@ public record ItemExpectedLocation(
 
     /** The way of an item about which the record says nothing. */
     public static final ItemExpectedLocation UNKNOWN =
-            new ItemExpectedLocation("", false, "", Set.of(), false, false, GoodsMarkKind.NONE);
+            new ItemExpectedLocation(PartyId.NONE, false, "", Set.of(), false, false, GoodsMarkKind.NONE);
 
     /**
      * The last entry that names a place.
@@ -60,7 +61,7 @@ public record ItemExpectedLocation(
 
     /** The way of an item that is still where it was last recorded. */
     public ItemExpectedLocation(
-            String holder,
+            PartyId holder,
             boolean withPartner,
             String lastPlace,
             Set<String> territory,

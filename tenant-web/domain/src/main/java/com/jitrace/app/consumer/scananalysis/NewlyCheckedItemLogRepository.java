@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -55,7 +56,8 @@ class NewlyCheckedItemLogRepository {
                 .map(rows -> rows.stream()
                         .flatMap(row -> Stream.of(row.split(" ")))
                         .map(name -> name.split("/", 2))
-                        .map(parts -> new CheckHistoryRepository.Item(parts[0], Integer.parseInt(parts[1])))
+                        .map(parts ->
+                                new CheckHistoryRepository.Item(new BatchRef(parts[0]), Integer.parseInt(parts[1])))
                         .toList());
     }
 }

@@ -25,11 +25,11 @@ public record OpenedItemCheckedEvent(
     static OpenedItemCheckedEvent of(CountedCheck check) {
         CheckedItem item = check.item();
         return new OpenedItemCheckedEvent(
-                item.ref(),
+                item.ref().value(),
                 item.index(),
-                item.productId(),
+                item.productId().value(),
                 item.lot(),
-                item.way().withPartner() ? item.way().holder() : "",
+                item.way().withPartner() ? item.way().holder().value() : "",
                 check.epochDay(),
                 AdministrativeDivisions.city(check.location().area()),
                 check.addition() == CheckCountIncrement.HiddenCode.SECOND_CLAIM);

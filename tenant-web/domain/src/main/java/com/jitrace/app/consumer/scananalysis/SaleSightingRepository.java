@@ -4,6 +4,9 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.SoldOutsideTerritoryEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -29,9 +32,9 @@ public class SaleSightingRepository {
     }
 
     /** @param lot its label, or "" */
-    public void add(SoldOutsideTerritoryEvent.Sale sale, String productId, String lot, long epochDay) {
+    public void add(SoldOutsideTerritoryEvent.Sale sale, ProductId productId, String lot, long epochDay) {
         List<CheckHistoryRepository.Item> items = IntStream.rangeClosed(sale.firstIndex(), sale.lastIndex())
-                .mapToObj(index -> new CheckHistoryRepository.Item(sale.ref(), index))
+                .mapToObj(index -> new CheckHistoryRepository.Item(new BatchRef(sale.ref()), index))
                 .toList();
         String origin = sale.territory().getFirst();
         boolean abroad = !AreaHierarchy.overlap(sale.territory(), AreaHierarchy.country(sale.area()));
@@ -67,10 +70,10 @@ public class SaleSightingRepository {
     }
 
     /** Forgets the sales of these items, and returns their sellers. What a consumer had seen before a sale stays. */
-    public List<String> takeBack(String ref, int firstIndex, int lastIndex) {
+    public List<PartyId> takeBack(BatchRef ref, int firstIndex, int lastIndex) {
         Sql sold = Sql.of("ref = ? AND item_index BETWEEN ? AND ? AND sold_there", ref, firstIndex, lastIndex);
-        List<String> sellers = Sql.of("SELECT DISTINCT holder FROM item_sighting WHERE ?", sold)
-                .texts(session);
+        List<PartyId> sellers = Sql.of("SELECT DISTINCT holder FROM item_sighting WHERE ?", sold)
+                .ids(session, PartyId::new);
         if (!sellers.isEmpty()) {
             checkSightingRepository.where(sold).and("source_hash = 0").delete();
             Sql.of("UPDATE item_sighting SET sold_there = 0 WHERE ?", sold).execute(session);

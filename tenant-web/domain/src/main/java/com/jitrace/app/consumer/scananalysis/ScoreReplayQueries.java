@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.scananalysis;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.Dependent;
@@ -13,7 +14,7 @@ import org.hibernate.Session;
 @Dependent
 public class ScoreReplayQueries {
     /** The highest that an item's checks have reached. */
-    public record Peak(String ref, int index, int checks, double points, SuspicionLevel level) {
+    public record Peak(BatchRef ref, int index, int checks, double points, SuspicionLevel level) {
         public long wholePoints() {
             return Math.round(points);
         }
@@ -40,7 +41,7 @@ public class ScoreReplayQueries {
     private static final class Replay {
         private final AlertThresholds thresholds;
         private final Consumer<Peak> receiver;
-        private Peak peak = new Peak("", -1, 0, 0, SuspicionLevel.NONE);
+        private Peak peak = new Peak(BatchRef.NONE, -1, 0, 0, SuspicionLevel.NONE);
         private SuspicionScore score = SuspicionScore.ZERO;
 
         Replay(AlertThresholds thresholds, Consumer<Peak> receiver) {
@@ -50,7 +51,7 @@ public class ScoreReplayQueries {
 
         /** Returns the peak of the row's item so far, and hands on that of the item before. */
         Peak read(ResultSet row) throws SQLException {
-            String ref = row.getString("ref");
+            BatchRef ref = new BatchRef(row.getString("ref"));
             int index = row.getInt("item_index");
             if (index != peak.index() || !ref.equals(peak.ref())) {
                 if (peak.index() >= 0) {

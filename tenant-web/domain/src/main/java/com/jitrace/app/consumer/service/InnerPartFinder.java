@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -136,12 +137,12 @@ class InnerPartFinder {
                         () -> partQueries.codedContents(item.ref(), new IndexSpan(item.index(), item.index())))
                 .stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
-                        .mapToObj(index -> new ItemReference(some.ref(), index)))
+                        .mapToObj(index -> new ItemReference(some.ref().value(), index)))
                 .limit(PARTS_MAX)
                 .flatMap(part -> {
                     BitSet one = new BitSet();
                     one.set(part.index());
-                    return standInOriginService.originalsOf(part.batch(), one).stream()
+                    return standInOriginService.originalsOf(new BatchRef(part.batch()), one).stream()
                             .map(found -> new Original(
                                     part, found.batch(), found.items().nextSetBit(0)));
                 })

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.identifier.PartyId;
 import java.time.LocalDate;
 
 /**
@@ -9,7 +10,7 @@ import java.time.LocalDate;
  * @param party of the workshop, or of the brand itself
  */
 public record ItemServiceBookEntry(
-        String id, ServiceKind kind, LocalDate day, String words, String party, String workshop, boolean withdrawn) {
+        String id, ServiceKind kind, LocalDate day, String words, PartyId party, String workshop, boolean withdrawn) {
     public enum ServiceKind {
         MAINTENANCE,
         REPAIR,

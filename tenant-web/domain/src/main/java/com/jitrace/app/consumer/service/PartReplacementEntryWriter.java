@@ -7,6 +7,7 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -77,7 +78,7 @@ public class PartReplacementEntryWriter {
                 false);
     }
 
-    private String productName(OrganisationId brand, String product) {
+    private String productName(OrganisationId brand, ProductId product) {
         return productCatalogue.find(brand, product).map(Product::name).orElse("");
     }
 

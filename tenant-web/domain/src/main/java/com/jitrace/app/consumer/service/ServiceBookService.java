@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnableItemFinder;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -30,7 +31,7 @@ public class ServiceBookService {
     static final int ENTRIES_MAX = 200;
 
     /** An item on which the signed-in organisation may work, as this party. */
-    public record OpenBook(OwnableItem item, String party) {
+    public record OpenBook(OwnableItem item, PartyId party) {
         public boolean mayWithdraw(ItemServiceBookEntry entry) {
             return !entry.withdrawn() && (party.equals(entry.party()) || party.equals(item.brandParty()));
         }
@@ -104,7 +105,7 @@ public class ServiceBookService {
     }
 
     /** As the brand lists it, because the organisation of a listed partner has a suffix in its name. */
-    String workshopName(OrganisationId brand, String party) {
+    String workshopName(OrganisationId brand, PartyId party) {
         return databases
                 .readOnly(brand, () -> partnershipRepository.name(party))
                 .orElse(unitOfWork.user().organisationName());
@@ -165,7 +166,8 @@ public class ServiceBookService {
     /** @param submission that records a replaced part, or 0 */
     void insert(OwnableItem item, ItemServiceBookEntry entry, long submission) {
         serviceEntryRepository.insert(entry, item.id(), item.now(), submission);
-        eventPublisher.publish(new ServiceBookEntryAddedEvent(entry.id(), item.id(), entry.party()));
+        eventPublisher.publish(new ServiceBookEntryAddedEvent(
+                entry.id(), item.id(), entry.party().value()));
     }
 
     /** Erases the entry's words. That there was an entry stays visible, so that a repair cannot be hidden from a buyer. */

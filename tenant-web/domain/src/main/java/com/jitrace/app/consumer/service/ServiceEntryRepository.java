@@ -1,6 +1,7 @@
 package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.consumer.ownership.OwnableItem;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -11,7 +12,7 @@ import org.hibernate.Session;
 /** The entries of items' service books. */
 @Dependent
 class ServiceEntryRepository {
-    record RefusedRepair(String partyId, String words) {}
+    record RefusedRepair(PartyId partyId, String words) {}
 
     private final Session session;
 
@@ -32,7 +33,7 @@ class ServiceEntryRepository {
                                 ItemServiceBookEntry.ServiceKind.valueOf(row.getString("kind")),
                                 LocalDate.ofEpochDay(row.getInt("epoch_day")),
                                 row.getString("words"),
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 row.getString("workshop_name"),
                                 row.getBoolean("withdrawn")));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -25,13 +26,13 @@ class WarrantyRepository {
                 .list(
                         session,
                         row -> new WarrantyService.OfferedWarranty(
-                                row.getString("id"),
+                                new ProductId(row.getString("id")),
                                 row.getString("name"),
                                 row.getInt("months"),
                                 row.getString("terms")));
     }
 
-    void insert(String productId, int months, String terms, long now) {
+    void insert(ProductId productId, int months, String terms, long now) {
         Sql.of(
                         "INSERT INTO warranty (product_id, months, terms, set_at) VALUES (?, ?, ?, ?)",
                         productId,
@@ -41,7 +42,7 @@ class WarrantyRepository {
                 .execute(session);
     }
 
-    List<Offer> offersOf(String productId) {
+    List<Offer> offersOf(ProductId productId) {
         return Sql.of("SELECT months, terms, set_at FROM warranty WHERE product_id = ? ORDER BY id", productId)
                 .list(session, Offer.class);
     }

@@ -2,9 +2,9 @@ package com.jitrace.app.consumer.service;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -18,7 +18,7 @@ public class WarrantyService {
     static final int MONTHS_MAX = 600;
     static final int TERMS_CHARACTERS_MAX = 1_000;
 
-    public record OfferedWarranty(String product, String name, int months, String terms) {}
+    public record OfferedWarranty(ProductId product, String name, int months, String terms) {}
 
     private final UnitOfWork unitOfWork;
 
@@ -37,14 +37,14 @@ public class WarrantyService {
     }
 
     /** @param months 0 for none */
-    public Optional<AfterSalesRefusal> offer(String productId, int months, String terms) {
+    public Optional<AfterSalesRefusal> offer(ProductId productId, int months, String terms) {
         if (months < 0 || months > MONTHS_MAX) {
             return Optional.of(AfterSalesRefusal.MONTHS);
         } else if (terms.length() > TERMS_CHARACTERS_MAX) {
             return Optional.of(AfterSalesRefusal.TERMS);
         }
         return unitOfWork.inTransaction(() -> {
-            Optional<Product> product = productRepository.find(AsciiColumn.searchValue(productId));
+            Optional<Product> product = productRepository.find(productId);
             if (product.isEmpty()) {
                 return Optional.of(AfterSalesRefusal.PRODUCT);
             } else if (Warranty.monthsOfPack(product.get().sheet()).isPresent()) {

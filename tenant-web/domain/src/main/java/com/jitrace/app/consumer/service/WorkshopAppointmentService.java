@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 @Allowed(Role.BRAND_ADMIN)
 public class WorkshopAppointmentService {
     /** @param authorised whether it has an authorisation in force, without which it cannot write */
-    public record WorkshopChoice(String party, String name, boolean appointed, boolean authorised) {}
+    public record WorkshopChoice(PartyId party, String name, boolean appointed, boolean authorised) {}
 
     private final UnitOfWork unitOfWork;
     private final WorkshopRepository workshopRepository;
@@ -34,18 +35,18 @@ public class WorkshopAppointmentService {
         return unitOfWork.inTransaction(() -> workshopRepository.choices(unitOfWork.now()));
     }
 
-    public Optional<AfterSalesRefusal> appoint(String party) {
+    public Optional<AfterSalesRefusal> appoint(PartyId party) {
         return change(party, workshopRepository::appoint);
     }
 
     /** What the workshop has written stays. */
-    public Optional<AfterSalesRefusal> dismiss(String party) {
+    public Optional<AfterSalesRefusal> dismiss(PartyId party) {
         return change(party, workshopRepository::dismiss);
     }
 
-    private Optional<AfterSalesRefusal> change(String party, Consumer<String> change) {
+    private Optional<AfterSalesRefusal> change(PartyId party, Consumer<PartyId> change) {
         return unitOfWork.inTransaction(() -> {
-            List<String> known = partnershipRepository.matchingIds(party);
+            List<PartyId> known = partnershipRepository.matchingIds(party);
             known.forEach(change);
             return known.isEmpty() ? Optional.of(AfterSalesRefusal.PARTNER) : Optional.empty();
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -56,13 +57,13 @@ class WorkshopPartnershipListener implements DomainEventListener {
             case WorkshopAdmittedEvent.TYPE ->
                 change(
                         brand,
-                        () -> workshopRepository.appoint(
-                                event.as(WorkshopAdmittedEvent.class).party()));
+                        () -> workshopRepository.appoint(new PartyId(
+                                event.as(WorkshopAdmittedEvent.class).party())));
             case SubmissionRefusedEvent.TYPE -> takeBack(brand, event);
             default -> {
                 PartnershipChangedEvent changed = event.as(PartnershipChangedEvent.class);
                 if (changed.state() == PartnershipState.ENDED) {
-                    change(brand, () -> workshopRepository.dismiss(changed.party()));
+                    change(brand, () -> workshopRepository.dismiss(new PartyId(changed.party())));
                 }
             }
         }

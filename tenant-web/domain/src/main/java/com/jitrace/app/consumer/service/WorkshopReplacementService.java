@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.PartSwap;
@@ -85,7 +86,10 @@ class WorkshopReplacementService {
         InnerPartFinder.LabelledPart spare = found.get();
         OwnableItem item = book.item();
         IssuedItem bought = itemCodeAccessService
-                .item(item.issued().brand(), old.bought().batch(), old.bought().index())
+                .item(
+                        item.issued().brand(),
+                        new BatchRef(old.bought().batch()),
+                        old.bought().index())
                 .orElseThrow();
         ItemServiceBookEntry entry = partReplacementEntryWriter.entry(book, bought, old.part(), spare);
         ReplacementPartRepository.ServicePart stored = new ReplacementPartRepository.ServicePart(

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.service;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
@@ -26,14 +28,14 @@ class WorkshopRepository implements RestoredLinkOwner {
                 .list(
                         session,
                         row -> new WorkshopAppointmentService.WorkshopChoice(
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 row.getString("name"),
                                 row.getBoolean("appointed"),
                                 row.getBoolean("authorised")));
     }
 
     /** Whether the party is appointed and has an authorisation for the product. */
-    boolean isWorkshopFor(String party, String productId, long now) {
+    boolean isWorkshopFor(PartyId party, ProductId productId, long now) {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM workshop w WHERE w.party_id = ? AND ?)",
                                 party,
@@ -42,11 +44,11 @@ class WorkshopRepository implements RestoredLinkOwner {
                 == 1;
     }
 
-    void appoint(String party) {
+    void appoint(PartyId party) {
         Sql.of("REPLACE INTO workshop (party_id) VALUES (?)", party).execute(session);
     }
 
-    void dismiss(String party) {
+    void dismiss(PartyId party) {
         Sql.of("DELETE FROM workshop WHERE party_id = ?", party).execute(session);
     }
 

@@ -105,7 +105,7 @@ final class NfcTapHistory {
         int highest = counters.values().stream().reduce(0, Math::max);
         return newDoubt
                 ? Optional.of(new TagDoubtedEvent(
-                        item.ref(), item.index(), highest, counters.size(), reused, invalid, skipped))
+                        item.ref().value(), item.index(), highest, counters.size(), reused, invalid, skipped))
                 : Optional.empty();
     }
 

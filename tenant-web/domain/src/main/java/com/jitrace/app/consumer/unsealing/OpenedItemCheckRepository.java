@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.unsealing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -24,7 +26,7 @@ public class OpenedItemCheckRepository {
     }
 
     /** The same check twice changes nothing. */
-    public void add(String ref, int index, String partner, LaterCheck check) {
+    public void add(BatchRef ref, int index, PartyId partner, LaterCheck check) {
         Sql.of(
                         "INSERT INTO unsealing_check (ref, item_index, day_start, area, partner, with_hidden_code) VALUES (?)"
                                 + " ON DUPLICATE KEY UPDATE with_hidden_code = with_hidden_code OR VALUES(with_hidden_code)",
@@ -33,7 +35,7 @@ public class OpenedItemCheckRepository {
     }
 
     /** Newest first. */
-    public List<LaterCheck> of(String ref, int index) {
+    public List<LaterCheck> of(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT day_start, area, with_hidden_code FROM unsealing_check WHERE ref = ? AND item_index = ? ORDER BY day_start DESC, area",
                         ref,
@@ -42,7 +44,7 @@ public class OpenedItemCheckRepository {
     }
 
     /** How many of a partner's opened items had their hidden code used again since this time. */
-    public long countUsedAgain(String partner, long since) {
+    public long countUsedAgain(PartyId partner, long since) {
         return Sql.of(
                         "SELECT COUNT(DISTINCT ref, item_index) FROM unsealing_check WHERE partner = ? AND with_hidden_code = TRUE AND day_start >= ?",
                         partner,
@@ -50,7 +52,7 @@ public class OpenedItemCheckRepository {
                 .number(session);
     }
 
-    public void delete(String ref, int index) {
+    public void delete(BatchRef ref, int index) {
         Sql.of("DELETE FROM unsealing_check WHERE ref = ? AND item_index = ?", ref, index)
                 .execute(session);
     }

@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.unsealing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
@@ -26,7 +28,7 @@ public class OpenedItemRepository {
         this.session = session;
     }
 
-    public Optional<Row> find(String ref, int index) {
+    public Optional<Row> find(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT opened_at, opened_on, area, browser_hash, withdrawn FROM unsealing WHERE ref = ? AND item_index = ?",
                         ref,
@@ -35,7 +37,7 @@ public class OpenedItemRepository {
     }
 
     /** False if the item is opened already. The first statement locks its row, so of many simultaneous calls one returns true. */
-    public boolean addFirst(String ref, int index, ItemUnsealing unsealing, String partner) {
+    public boolean addFirst(BatchRef ref, int index, ItemUnsealing unsealing, PartyId partner) {
         Sql.of(
                         "INSERT INTO unsealing (ref, item_index, withdrawn) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE ref = ref",
                         ref,
@@ -65,7 +67,7 @@ public class OpenedItemRepository {
     }
 
     /** Also for an item whose row a restore has lost. */
-    public void withdraw(String ref, int index) {
+    public void withdraw(BatchRef ref, int index) {
         Sql.of(
                         "INSERT INTO unsealing (ref, item_index, withdrawn) VALUES (?, ?, TRUE) ON DUPLICATE KEY UPDATE withdrawn = TRUE, browser_hash = ''",
                         ref,

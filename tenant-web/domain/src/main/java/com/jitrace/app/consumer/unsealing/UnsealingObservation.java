@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.unsealing;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -37,7 +38,8 @@ public enum UnsealingObservation {
         return kind;
     }
 
-    public ObserveStatement about(String ref, int index, EventDetails details) {
-        return new ObserveStatement(EventGoods.items(ref, IndexRanges.ofIndices(index)), kind, details.withDoc(doc));
+    public ObserveStatement about(BatchRef ref, int index, EventDetails details) {
+        return new ObserveStatement(
+                EventGoods.items(ref.value(), IndexRanges.ofIndices(index)), kind, details.withDoc(doc));
     }
 }

@@ -3,6 +3,8 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -59,13 +61,13 @@ public class AuthorisedShopFinder {
         return verdict.item()
                 .filter(item -> !region.isEmpty())
                 .map(item -> databases.readOnly(item.brand(), () -> {
-                    List<String> here = sellers(item, region, verdict.record().checkedAt());
+                    List<PartyId> here = sellers(item, region, verdict.record().checkedAt());
                     return cache.get(SHOPS, List.of(region, here), () -> in(region, here));
                 }))
                 .orElse(Shops.NONE);
     }
 
-    private List<String> sellers(IssuedItem item, String region, long now) {
+    private List<PartyId> sellers(IssuedItem item, String region, long now) {
         return cache
                 .get(
                         IN_REGION,
@@ -82,11 +84,11 @@ public class AuthorisedShopFinder {
 
     /** Most of a brand's thousands of dealers have none. */
     private List<CertifiedAuthorisation> ofPartnersWithSites() {
-        Set<String> parties = verdictFactQueries.siteCountsByPartner().keySet();
-        return readModelQueries.authorisationsOfAny(List.copyOf(parties));
+        Set<PartyId> parties = verdictFactQueries.siteCountsByPartner().keySet();
+        return readModelQueries.authorisationsOfAny(Identifier.values(parties));
     }
 
-    private Shops in(String region, List<String> here) {
+    private Shops in(String region, List<PartyId> here) {
         // for a whole country, no shop is near
         List<String> places =
                 Regions.known(region) ? AreaHierarchy.overlapping(region) : List.of(AreaHierarchy.country(region));

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -56,7 +58,7 @@ class GuessableSerialVerdictService {
         this.unitRepository = unitRepository;
     }
 
-    Verdict of(OrganisationId brand, String productId, Verdict unknown) {
+    Verdict of(OrganisationId brand, ProductId productId, Verdict unknown) {
         Organisation named = organisationDirectory.find(brand).orElseThrow();
         return databases.readOnly(brand, () -> {
             Product product = productRepository.find(productId).orElseThrow();
@@ -104,13 +106,13 @@ class GuessableSerialVerdictService {
                 sheet.translations());
     }
 
-    private boolean concerns(CertifiedRecall.Target recalled, String product) {
-        Predicate<String> isBatchOfProduct = ref -> readModelQueries
+    private boolean concerns(CertifiedRecall.Target recalled, ProductId product) {
+        Predicate<BatchRef> isBatchOfProduct = ref -> readModelQueries
                 .batch(ref)
                 .filter(batch -> batch.productId().equals(product))
                 .isPresent();
         return switch (recalled.scope()) {
-            case "product" -> recalled.target().equals(product);
+            case "product" -> recalled.target().equals(product.value());
             case "lot" ->
                 partQueries
                         .lot(recalled.target())
@@ -120,7 +122,7 @@ class GuessableSerialVerdictService {
                 unitRepository.contents(recalled.target()).stream()
                         .map(ItemRun::ref)
                         .anyMatch(isBatchOfProduct);
-            default -> isBatchOfProduct.test(recalled.target());
+            default -> isBatchOfProduct.test(new BatchRef(recalled.target()));
         };
     }
 

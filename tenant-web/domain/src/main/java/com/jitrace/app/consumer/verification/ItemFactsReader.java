@@ -16,6 +16,8 @@ import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartQueries;
 import com.jitrace.app.supply.assembly.PublicPartView;
@@ -108,7 +110,7 @@ class ItemFactsReader {
             ReadModelCursor cursor) {}
 
     /** @param brandParty the brand's party on the chain */
-    Gathered gather(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, long now) {
+    Gathered gather(IssuedItem item, PartyId brandParty, ProjectionProgress.Progress progress, long now) {
         List<Outbox.OnTheWay> pending = recordFreshnessReader.pending(item);
         JourneyCache.ItemAtCursor recorded = history.recorded(item, progress);
         ReadModelQueries.StateAtCursor current = recorded.current();
@@ -185,7 +187,7 @@ class ItemFactsReader {
     }
 
     /** The chain has an item as released from its first parts on, but its brand may not sell it before it is complete and checked. */
-    private boolean isUnfinished(IssuedItem item, ItemState state, List<Verdict.Step> journey, String brandParty) {
+    private boolean isUnfinished(IssuedItem item, ItemState state, List<Verdict.Step> journey, PartyId brandParty) {
         return state.status().equals(ItemState.RELEASED)
                 && state.custody().holder().equals(brandParty)
                 && journey.stream().anyMatch(step -> step.event().act().equals("commission"))
@@ -207,7 +209,7 @@ class ItemFactsReader {
     }
 
     /** Whether all licences of a brand have ended, which means that it no longer uses the service. */
-    private static boolean retired(List<CertifiedLicence> all, String brandParty, long now) {
+    private static boolean retired(List<CertifiedLicence> all, PartyId brandParty, long now) {
         List<CertifiedLicence> licences = all.stream()
                 .filter(licence -> licence.brand().equals(brandParty))
                 .toList();
@@ -215,8 +217,8 @@ class ItemFactsReader {
     }
 
     private SalesTerritoryFinder.Holder holder(
-            SalesTerritoryFinder all, String ref, ItemState state, CodeBatchDataPresenceFlags flags) {
-        String party = SalesTerritoryFinder.holderOf(state);
+            SalesTerritoryFinder all, BatchRef ref, ItemState state, CodeBatchDataPresenceFlags flags) {
+        PartyId party = SalesTerritoryFinder.holderOf(state);
         if (!all.isPartner(party)) {
             boolean awaitsShipment = state.status().equals(ItemState.RELEASED)
                     && sharedVerdictFactsReader.recordsShipments(all.brandParty(), all.time());

@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
@@ -60,14 +61,14 @@ class ItemHistoryReader {
     record Journey(List<Verdict.Step> steps, Map<String, CommitmentOpening> openings) {}
 
     JourneyCache.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
-        return journeyCache.of(item.brand(), new ItemReference(item.ref(), item.index()), progress.dueHeight());
+        return journeyCache.of(item.brand(), new ItemReference(item.ref().value(), item.index()), progress.dueHeight());
     }
 
     CheckHistory checks(IssuedItem item, long now) {
         return checkedItemCache.of(item.brand(), item.ref(), item.index(), now);
     }
 
-    Journey journey(List<ItemJourneyStep> events, String brandParty) {
+    Journey journey(List<ItemJourneyStep> events, PartyId brandParty) {
         List<String> commitments = events.stream()
                 .map(ItemJourneyStep::opening)
                 .filter(opening -> !opening.isEmpty())
@@ -166,7 +167,7 @@ class ItemHistoryReader {
             case "product" -> product.map(Product::name).orElse("");
             case "lot" -> lotLabel;
             case "unit" -> "";
-            default -> item.ref();
+            default -> item.ref().value();
         };
     }
 }

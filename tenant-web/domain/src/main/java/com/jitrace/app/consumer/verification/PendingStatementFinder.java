@@ -1,5 +1,7 @@
 package com.jitrace.app.consumer.verification;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.ItemReference;
@@ -18,7 +20,7 @@ import java.util.Set;
  * @param units the unit that contains it, and those around that
  * @param lot id of its lot, or ""
  */
-record PendingStatementFinder(String ref, int index, String productId, String lot, Set<String> units) {
+record PendingStatementFinder(BatchRef ref, int index, ProductId productId, String lot, Set<String> units) {
     /** The acts of those statements that concern the item, in their order. */
     List<String> among(List<Statement> statements) {
         return statements.stream().filter(this::isMeant).map(Statement::type).toList();
@@ -35,16 +37,16 @@ record PendingStatementFinder(String ref, int index, String productId, String lo
         } else if (statement instanceof RecallOrLiftStatement recalling) {
             return isIn(recalling.scope());
         } else if (statement instanceof OwnershipStatement ownership) {
-            return ownership.item().equals(new ItemReference(ref, index));
+            return ownership.item().equals(new ItemReference(ref.value(), index));
         }
         return false;
     }
 
     private boolean isIn(RecallScope scope) {
         if (scope instanceof RecallScope.OfProduct product) {
-            return product.product().equals(productId);
+            return product.product().equals(productId.value());
         } else if (scope instanceof RecallScope.OfBatch batch) {
-            return batch.batch().equals(ref);
+            return batch.batch().equals(ref.value());
         } else if (scope instanceof RecallScope.OfLot other) {
             return other.lot().equals(lot);
         } else if (scope instanceof RecallScope.OfUnit unit) {
@@ -55,7 +57,7 @@ record PendingStatementFinder(String ref, int index, String productId, String lo
 
     private boolean isIn(List<BatchItems> items) {
         return items.stream()
-                .filter(ofBatch -> ofBatch.batch().equals(ref))
+                .filter(ofBatch -> ofBatch.batch().equals(ref.value()))
                 .flatMap(ofBatch -> ofBatch.ranges().ranges().stream())
                 .anyMatch(range -> range.first() <= index && index <= range.last());
     }

@@ -38,7 +38,8 @@ class RecordFreshnessReader {
     /** The brand's decisions that are not final and may concern the item. */
     List<Outbox.OnTheWay> pending(IssuedItem item) {
         return outbox.hasOpenRows()
-                ? outbox.onTheirWay(List.of(new BatchItems(item.ref(), IndexRanges.of(item.index(), item.index()))))
+                ? outbox.onTheirWay(
+                        List.of(new BatchItems(item.ref().value(), IndexRanges.of(item.index(), item.index()))))
                 : List.of();
     }
 

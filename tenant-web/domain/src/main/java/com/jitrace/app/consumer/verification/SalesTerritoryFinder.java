@@ -6,6 +6,8 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -24,8 +26,8 @@ import java.util.stream.IntStream;
  * @param time of the last certified block, at which authorisations are judged
  */
 public record SalesTerritoryFinder(
-        String brandParty,
-        String productId,
+        PartyId brandParty,
+        ProductId productId,
         Optional<ProductData> sheet,
         AuthorisationIndex authorisations,
         long time) {
@@ -43,8 +45,8 @@ public record SalesTerritoryFinder(
             PartnerTerritory territory, long deliveryConfirmedAt, boolean hidden, boolean awaitsShipment) {}
 
     public SalesTerritoryFinder(
-            String brandParty,
-            String productId,
+            PartyId brandParty,
+            ProductId productId,
             Optional<ProductData> sheet,
             List<CertifiedAuthorisation> authorisations,
             long time) {
@@ -52,11 +54,11 @@ public record SalesTerritoryFinder(
     }
 
     /** The party that has the item or is to receive it. */
-    static String holderOf(ItemState state) {
+    static PartyId holderOf(ItemState state) {
         return state.custody().holder();
     }
 
-    boolean isPartner(String party) {
+    boolean isPartner(PartyId party) {
         return !party.isEmpty() && !party.equals(brandParty);
     }
 
@@ -68,7 +70,7 @@ public record SalesTerritoryFinder(
 
     ItemExpectedLocation wayOf(
             ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark, Holder known) {
-        String holder = holderOf(state);
+        PartyId holder = holderOf(state);
         Optional<Verdict.Step> last = IntStream.range(0, journey.size())
                 .filter(at -> tellsWhereItIs(journey, at, state))
                 .mapToObj(journey::get)

@@ -12,6 +12,7 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.document.CommitmentFactory;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
@@ -121,7 +122,7 @@ class SharedVerdictFactsReader {
     }
 
     /** Whether the brand has recorded a shipment to a partner in the last year. */
-    boolean recordsShipments(String brandParty, long now) {
+    boolean recordsShipments(PartyId brandParty, long now) {
         long since =
                 Duration.ofDays(Duration.ofMillis(now).toDays() - SHIPMENT_DAYS).toMillis();
         return cache.get(SHIPS, List.of(brandParty, since), () -> goodsSumQueries.hasShippedSince(brandParty, since));

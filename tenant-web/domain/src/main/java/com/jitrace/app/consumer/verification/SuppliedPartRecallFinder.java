@@ -3,6 +3,7 @@ package com.jitrace.app.consumer.verification;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -46,7 +47,7 @@ class SuppliedPartRecallFinder {
         return databases
                 .readOnly(batch.brand(), () -> supplyLinkRepository.standInOf(batch.ref(), index))
                 .flatMap(standIn -> codeLookup
-                        .findBatch(standIn.batch())
+                        .findBatch(new BatchRef(standIn.batch()))
                         .filter(theirs ->
                                 isRecalled(theirs, standIn.index()) || isRecalledByCustomer(theirs, standIn.index())))
                 .isPresent();

@@ -2,6 +2,9 @@ package com.jitrace.app.consumer.verification;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -39,7 +42,7 @@ class VerdictFactQueries {
         this.unitRepository = unitRepository;
     }
 
-    CodeBatchDataPresenceFlags batchFlags(String ref, String productId) {
+    CodeBatchDataPresenceFlags batchFlags(BatchRef ref, ProductId productId) {
         return Sql.of("""
                         SELECT EXISTS (SELECT 1 FROM delivery_report WHERE ref = ? AND ended = '' AND kind = 'MISSING') AS any_missing,
                           EXISTS (SELECT 1 FROM goods_mark_item WHERE ref = ?)
@@ -75,18 +78,18 @@ class VerdictFactQueries {
                 .toList();
     }
 
-    Optional<InstalledPartRange> useOf(String ref, int index) {
+    Optional<InstalledPartRange> useOf(BatchRef ref, int index) {
         return partQueries.usesOf(ref, new IndexSpan(index, index), USES_MAX).stream()
                 .filter(InstalledPartRange::inside)
                 .findFirst();
     }
 
-    Map<String, Long> siteCountsByPartner() {
+    Map<PartyId, Long> siteCountsByPartner() {
         return siteRepository.countsByPartner(Sql.of("TRUE"));
     }
 
     /** Open shops of the brand and of these partners; one more than wanted tells that there are further ones. */
-    List<Site> shopsIn(List<String> places, List<String> partners, int shopsMax) {
+    List<Site> shopsIn(List<String> places, List<PartyId> partners, int shopsMax) {
         return siteRepository.where(
                 Sql.of(
                         "kind = 'SHOP' AND region IN (?) AND closed = 0 AND (party = '' OR party IN (?))",
@@ -95,7 +98,7 @@ class VerdictFactQueries {
                 shopsMax + 1);
     }
 
-    List<Site> onlineShopsIn(String region, List<String> partners, int onlineShopsMax) {
+    List<Site> onlineShopsIn(String region, List<PartyId> partners, int onlineShopsMax) {
         return siteRepository.where(
                 Sql.of(
                         "kind = 'ONLINE_SHOP' AND region LIKE ? AND closed = 0 AND (party = '' OR party IN (?))",
@@ -105,7 +108,7 @@ class VerdictFactQueries {
     }
 
     /** A query for the items of a batch whose codes an open alert doubts that is not weak, or that a person has taken. */
-    private static Sql doubtedItems(String ref) {
+    private static Sql doubtedItems(BatchRef ref) {
         return Sql.of(
                 "SELECT item_index FROM alert WHERE ref = ? AND item_index >= 0 AND closed_as = 0 AND strength > 0 UNION ALL"
                         + " SELECT c.item_index FROM alert_code c JOIN alert a ON a.id = c.alert_id WHERE c.ref = ? AND a.closed_as = 0 AND (a.strength > 0 OR a.assignee <> '')",

@@ -16,6 +16,8 @@ import com.jitrace.app.goods.context.MissingPackFinder;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -83,7 +85,7 @@ public class VerdictPackCaller {
         IssuedItem item = verdict.item().orElseThrow();
         PackContextPurpose query = PackContextPurpose.of(
                 PackContextPurpose.Purpose.CONSUMER,
-                organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(""),
+                organisationDirectory.ownParty(item.brand()).map(Party::id).orElse(PartyId.NONE),
                 Instant.ofEpochMilli(verdict.record().checkedAt()));
         List<IndexSpan> span = List.of(new IndexSpan(item.index(), item.index()));
         boolean hasSteps = verdict.events().stream().anyMatch(ItemJourneyStep::isBusinessStep);
@@ -135,7 +137,7 @@ public class VerdictPackCaller {
                 .map(sheet -> databases.readOnly(
                         brand,
                         () -> packItemContextFactory.ofProduct(
-                                sample.item().map(IssuedItem::productId).orElse(""),
+                                sample.item().map(IssuedItem::productId).orElse(ProductId.NONE),
                                 gtin,
                                 sheet,
                                 Instant.ofEpochMilli(sample.record().checkedAt()))))

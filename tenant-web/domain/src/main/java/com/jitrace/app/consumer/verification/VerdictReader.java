@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -50,8 +51,8 @@ class VerdictReader {
 
     private Optional<ProvableVerdict> judge(OrganisationId issuer, Code code, Asked asked) {
         Optional<Organisation> brand = organisationDirectory.find(issuer);
-        String brandParty =
-                organisationDirectory.ownParty(issuer).map(Party::id).orElse("");
+        PartyId brandParty =
+                organisationDirectory.ownParty(issuer).map(Party::id).orElse(PartyId.NONE);
         ProjectionProgress.Progress progress = factsReader.progressOf(issuer);
         Optional<Known> known = databases.readOnly(
                 issuer,
@@ -66,7 +67,7 @@ class VerdictReader {
                 Optional.of(found.facts().checked(found.item()))));
     }
 
-    private Known known(IssuedItem item, String brandParty, ProjectionProgress.Progress progress, Asked asked) {
+    private Known known(IssuedItem item, PartyId brandParty, ProjectionProgress.Progress progress, Asked asked) {
         ItemFactsReader.Gathered gathered = factsReader.gather(item, brandParty, progress, asked.now());
         return new Known(
                 item,

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.outcome.IndustryPackFindingResponse;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
@@ -241,7 +242,7 @@ public record VerdictResponse(
             String title,
             @Schema(description = "Like en or zh-CN") String language) {
 
-        static VerdictMedia of(ProductMediaLink file, String ref) {
+        static VerdictMedia of(ProductMediaLink file, BatchRef ref) {
             return new VerdictMedia(
                     file.address(ref), file.sha256(), file.mediaType(), file.bytes(), file.title(), file.language());
         }

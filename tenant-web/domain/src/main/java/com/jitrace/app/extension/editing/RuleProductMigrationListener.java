@@ -3,6 +3,7 @@ package com.jitrace.app.extension.editing;
 import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -64,7 +65,7 @@ class RuleProductMigrationListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         return databases.inTransaction(brand, () -> {
             RuleSetDraft draft = ruleSets.lockDraft();
             if (ruleSets.hasPending()) {
@@ -81,7 +82,7 @@ class RuleProductMigrationListener implements DomainEventListener {
         });
     }
 
-    private void publish(OrganisationId brand, String party, String content) {
+    private void publish(OrganisationId brand, PartyId party, String content) {
         int number = ruleSets.nextNumber();
         String commitment = commitmentFactory.createCommitment(RuleSetPublicationService.note(number, content));
         PublishedRuleSet version = new PublishedRuleSet(number, content, "", Instant.ofEpochMilli(unitOfWork.now()));

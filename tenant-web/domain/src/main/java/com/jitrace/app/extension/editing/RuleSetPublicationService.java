@@ -4,6 +4,7 @@ import com.jitrace.app.extension.ruleset.PublishedRuleSet;
 import com.jitrace.app.extension.ruleset.RuleSetAppliedEvent;
 import com.jitrace.app.extension.ruleset.RuleSetDraft;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -75,7 +76,7 @@ public class RuleSetPublicationService {
     /** The version applies when its note is final; one that changes only fields of products and lots applies at once. */
     public SaveResult publish() {
         SignedInUser who = unitOfWork.user();
-        String party = organisationDirectory.brandParty(who.organisation());
+        PartyId party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> {
             RuleSetDraft stored = ruleSets.lockDraft();
             if (stored.isEmpty()) {

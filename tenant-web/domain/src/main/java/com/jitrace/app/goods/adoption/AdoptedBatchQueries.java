@@ -2,6 +2,9 @@ package com.jitrace.app.goods.adoption;
 
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -36,7 +39,7 @@ public class AdoptedBatchQueries {
     }
 
     /** The batches that have serials. */
-    public Set<String> batches() {
+    public Set<BatchRef> batches() {
         return serialAdoptionRepository.where(Sql.of("state = 'SENT'")).stream()
                 .map(SerialAdoption::ref)
                 .collect(Collectors.toSet());
@@ -48,7 +51,7 @@ public class AdoptedBatchQueries {
     }
 
     /** The batches of a product whose serials this partner or the brand has brought. */
-    public List<String> batchesFor(String party, String product) {
+    public List<BatchRef> batchesFor(PartyId party, ProductId product) {
         return serialAdoptionRepository
                 .where(Sql.of("state = 'SENT' AND product_id = ? AND party IN ('', ?)", product, party))
                 .stream()

@@ -14,6 +14,7 @@ import com.jitrace.app.goods.serial.SerialGuessability;
 import com.jitrace.app.goods.serial.store.LinkedCodeRepository;
 import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -65,7 +66,7 @@ public class LabelLinkService {
     public static final class Links {
         private final OrganisationId brand;
         private final Map<TextGroup, Map<PrintedSerial, Integer>> texts = new HashMap<>();
-        private final Map<String, List<LinkedCodeRepository.LinkedCode>> codes = new HashMap<>();
+        private final Map<BatchRef, List<LinkedCodeRepository.LinkedCode>> codes = new HashMap<>();
 
         private Links(OrganisationId brand) {
             this.brand = brand;
@@ -76,7 +77,7 @@ public class LabelLinkService {
         }
     }
 
-    private record TextGroup(String ref, String gtin, LabelLink link) {}
+    private record TextGroup(BatchRef ref, String gtin, LabelLink link) {}
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
@@ -239,7 +240,7 @@ public class LabelLinkService {
     }
 
     private static BatchItems only(IssuedItem item) {
-        return new BatchItems(item.ref(), IndexRanges.of(item.index(), item.index()));
+        return new BatchItems(item.ref().value(), IndexRanges.of(item.index(), item.index()));
     }
 
     /** The work for one transaction on the brand's database. It throws if a label was linked since the check. Call this outside transactions. */

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -62,9 +63,9 @@ public class SerialAdoptionQueries {
     }
 
     /** Whether the items of this batch have adopted serials. */
-    public boolean has(String ref) {
+    public boolean has(BatchRef ref) {
         return unitOfWork
-                .inTransaction(() -> serialAdoptionRepository.find(Sql.ascii(ref)))
+                .inTransaction(() -> serialAdoptionRepository.find(new BatchRef(Sql.ascii(ref))))
                 .isPresent();
     }
 }

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.serial.AuthorisedProducers;
 import com.jitrace.app.goods.serial.SerialGuessability;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -27,7 +28,7 @@ class SerialAdoptionRights {
      * @param partner its party, or "" for the brand itself
      * @param mayStateRandom an administrator does, in person or by the permit
      */
-    record Right(Product product, SignedInUser issuer, String partner, boolean mayStateRandom) {
+    record Right(Product product, SignedInUser issuer, PartyId partner, boolean mayStateRandom) {
         OrganisationId brand() {
             return issuer.organisation();
         }
@@ -77,7 +78,7 @@ class SerialAdoptionRights {
                 databases.readOnly(party.tenant(), () -> serialAdoptionPermitRepository.find(product.gtin()));
         boolean random = permit.filter(one -> !one.guessable()).isPresent();
         if (party.tenant().equals(who.organisation())) {
-            return Optional.of(new Right(product, who, "", random || who.has(Role.BRAND_ADMIN)))
+            return Optional.of(new Right(product, who, PartyId.NONE, random || who.has(Role.BRAND_ADMIN)))
                     .filter(own -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         }
         AuthorisedProducers makers = new AuthorisedProducers(

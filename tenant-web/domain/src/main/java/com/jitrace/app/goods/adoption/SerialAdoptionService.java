@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialCipher;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -69,7 +70,7 @@ public class SerialAdoptionService {
     /** Throws {@link AdoptionRefusedException}. */
     SerialList begin(String gtin, SerialListOptions form) {
         SerialAdoptionRights.Right right = serialAdoptionRights.of(gtin);
-        Set<String> batches = Set.copyOf(databases.readOnly(right.brand(), codeBatchRepository::refs));
+        Set<BatchRef> batches = Set.copyOf(databases.readOnly(right.brand(), codeBatchRepository::refs));
         return new SerialList(
                 serialAdoptionRights,
                 right,
@@ -91,7 +92,10 @@ public class SerialAdoptionService {
                                     write(secret, one.getKey(), one.getValue().requireAllowed()))
                             .toList());
             return new SaveResult.Stored(
-                    drafts.keySet().stream().map(SerialAdoption::ref).toList(),
+                    drafts.keySet().stream()
+                            .map(SerialAdoption::ref)
+                            .map(BatchRef::value)
+                            .toList(),
                     lists.stream().mapToInt(SerialList::count).sum(),
                     0,
                     brand.equals(unitOfWork.user().organisation()) ? issues : List.of());

@@ -16,6 +16,8 @@ import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -114,7 +116,7 @@ class SerialAdoptionWriter {
     }
 
     /** @param job that goes on with it, or "" */
-    void reserve(SerialAdoptionRights.Right right, String ref, int count, String job) {
+    void reserve(SerialAdoptionRights.Right right, BatchRef ref, int count, String job) {
         if (quota.reserveWithoutIssue(right.issuer(), ref, right.product().id(), count, job)
                 instanceof CodeOrderService.NotOrdered not) {
             throw not.code().equals("order.licence") && !right.partner().isEmpty()
@@ -151,14 +153,14 @@ class SerialAdoptionWriter {
         hiddenCodeRangeRepository.add(adoption.ref(), 0, adoption.count() - 1);
     }
 
-    CodeIssueJob.Unissued codes(OrganisationId brand, String ref) {
+    CodeIssueJob.Unissued codes(OrganisationId brand, BatchRef ref) {
         return codeIssueJob.unissued(brand, ref).orElseThrow();
     }
 
     /** The anchor goes first and by itself, because only the issue may have to wait for the brand's own key. Returns the issue's submission. */
     long send(SignedInUser issuer, SerialAdoption adoption, List<Hash> blockRoots, CommitmentTree codes) {
         CommitmentTree serials = CommitmentTree.of(adoption.count(), blockRoots);
-        String brandParty = licenceAndAuthorisationQueries
+        PartyId brandParty = licenceAndAuthorisationQueries
                 .findLicence(
                         codeBatchRepository.find(adoption.ref()).orElseThrow().licenceId())
                 .orElseThrow()
@@ -170,7 +172,7 @@ class SerialAdoptionWriter {
                 issuer,
                 List.of(new LotStatement(
                         adoption.anchor(),
-                        adoption.productId(),
+                        adoption.productId().value(),
                         Optional.of(serials.root().hex()))));
         long issue = codeIssueJob.send(issuer, adoption.ref(), codes);
         serialAdoptionRepository.sent(adoption.ref(), issue, serials.stored());
@@ -179,7 +181,7 @@ class SerialAdoptionWriter {
 
     void giveUp(CanonicalJson jobParameters) {
         codeIssueJob.givenUp(jobParameters);
-        serialAdoptionRepository.giveUpUnlessSent(jobParameters.text("batch"));
+        serialAdoptionRepository.giveUpUnlessSent(new BatchRef(jobParameters.text("batch")));
     }
 
     /** The index cannot see that such a mark has an item already, which a second one would hide. */

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexEntry;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -78,7 +79,7 @@ class SerialIndexJob implements JobHandler {
     public JobResult run(JobRun run) throws IOException, InterruptedException {
         String ref = run.parameters().text("batch");
         SerialAdoption adoption = databases
-                .readOnly(run.organisation(), () -> serialAdoptionRepository.find(ref))
+                .readOnly(run.organisation(), () -> serialAdoptionRepository.find(new BatchRef(ref)))
                 .orElseThrow();
         try {
             if (adoption.state() == SerialAdoption.Stage.INDEXING) {

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.CodeQuotaCalculator;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialCipher;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobRequest;
@@ -104,11 +105,12 @@ public class SerialUploadService {
         list.rows.clear();
     }
 
-    private SaveResult start(String ref, SerialList list) {
+    private SaveResult start(BatchRef ref, SerialList list) {
         String job = jobService
-                .start(new JobRequest(SerialIndexJob.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), list.count()))
+                .start(new JobRequest(
+                        SerialIndexJob.KIND, ref.value(), CanonicalJson.EMPTY.with("batch", ref.value()), list.count()))
                 .id();
         serialAdoptionWriter.reserve(list.right, ref, list.count(), job);
-        return new SaveResult.Stored(List.of(ref, job), list.count(), 0, List.of());
+        return new SaveResult.Stored(List.of(ref.value(), job), list.count(), 0, List.of());
     }
 }

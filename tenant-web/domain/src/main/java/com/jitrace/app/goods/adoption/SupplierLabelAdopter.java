@@ -8,6 +8,8 @@ import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialCipher;
 import com.jitrace.app.goods.serial.store.SerialIndexRepository;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -32,7 +34,7 @@ public class SupplierLabelAdopter {
      * @param gtin their maker's
      * @param texts codes or serials
      */
-    public record ForeignLabels(String ref, String gtin, SerialListOptions form, List<String> texts) {}
+    public record ForeignLabels(BatchRef ref, String gtin, SerialListOptions form, List<String> texts) {}
 
     private final UnitOfWork unitOfWork;
     private final SerialAdoptionWriter serialAdoptionWriter;
@@ -89,7 +91,7 @@ public class SupplierLabelAdopter {
     }
 
     /** Under the lock of the brand's quota. After a fault the transaction must be rolled back. */
-    public Optional<FieldFault> adopt(SignedInUser issuer, Product part, String supplier, ForeignLabels labels) {
+    public Optional<FieldFault> adopt(SignedInUser issuer, Product part, PartyId supplier, ForeignLabels labels) {
         SerialAdoption adoption = new SerialAdoption(
                 labels.ref(),
                 unitOfWork.newId(),
@@ -117,7 +119,7 @@ public class SupplierLabelAdopter {
     }
 
     /** These items are no longer found by their labels, which can then be adopted again. Returns those that were still found. */
-    public BitSet forget(OrganisationId brand, String ref, BitSet items) {
+    public BitSet forget(OrganisationId brand, BatchRef ref, BitSet items) {
         BitSet found = new BitSet();
         serialAdoptionRepository
                 .find(ref)

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.arrival;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
@@ -25,7 +27,7 @@ public class DeliveryConfirmationRepository {
     }
 
     /** When it last confirmed goods of a batch that are on this way, in milliseconds since 1970; 0 if never. */
-    public long confirmedAt(String ref, ItemState.Custody way) {
+    public long confirmedAt(BatchRef ref, ItemState.Custody way) {
         return cache.get(
                 LAST,
                 List.of(ref, way),
@@ -39,13 +41,13 @@ public class DeliveryConfirmationRepository {
     }
 
     /** @param ref a batch, or "" for all */
-    long itemsOnTheWay(String party, String ref) {
+    long itemsOnTheWay(PartyId party, BatchRef ref) {
         return Sql.of("SELECT SUM(items) FROM (?) g", StockQueries.onTheWayTo(party, ref))
                 .number(session);
     }
 
     /** Confirms the goods that {@link #itemsOnTheWay} counts. */
-    void confirm(String party, String ref, long now) {
+    void confirm(PartyId party, BatchRef ref, long now) {
         Sql.of(
                         "REPLACE INTO delivery_confirmation (ref, custodian, addressee, place, items, confirmed_at) SELECT g.*, ? FROM (?) g",
                         now,

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.arrival;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -40,13 +42,13 @@ public class DeliveryConfirmationService {
      *
      * @param batch only this one, or "" for all
      */
-    public Optional<Long> confirm(String party, String batch) {
+    public Optional<Long> confirm(PartyId party, BatchRef batch) {
 
         return unitOfWork.inTransaction(() -> partnershipRepository.name(party).map(name -> {
             long items = deliveryConfirmationRepository.itemsOnTheWay(party, batch);
             if (items > 0) {
                 deliveryConfirmationRepository.confirm(party, batch, unitOfWork.now());
-                eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party));
+                eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party.value()));
                 log.recordInTransaction(unitOfWork.user(), SecurityEvent.Kind.DELIVERY_CONFIRMED, name + ": " + items);
             }
             return items;
@@ -55,13 +57,13 @@ public class DeliveryConfirmationService {
 
     /** Says that a partner has stopped recording receipts, or takes that back; false if it is no partner. */
     @Allowed(Role.BRAND_ADMIN)
-    public boolean setSilent(String party, boolean silent) {
+    public boolean setSilent(PartyId party, boolean silent) {
         return unitOfWork.inTransaction(() -> {
             if (partnershipRepository.name(party).isEmpty()) {
                 return false;
             }
             partnershipRepository.setSilent(party, silent);
-            eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party));
+            eventPublisher.publish(new DeliveriesConfirmedEvent(unitOfWork.newId(), party.value()));
             return true;
         });
     }

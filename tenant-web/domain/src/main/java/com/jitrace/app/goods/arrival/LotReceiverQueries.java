@@ -4,6 +4,7 @@ import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -29,9 +30,9 @@ public class LotReceiverQueries {
      * @param despatch its number, or ""
      */
     public record LotShipment(
-            String party, String receiver, long shippedAt, long items, String order, String despatch) {}
+            PartyId party, String receiver, long shippedAt, long items, String order, String despatch) {}
 
-    private record Row(String toParty, String entry, long shippedAt, long items) {}
+    private record Row(PartyId toParty, String entry, long shippedAt, long items) {}
 
     private final UnitOfWork unitOfWork;
     private final LotRepository lotRepository;

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -48,7 +50,7 @@ public class CatalogueRestorer {
     }
 
     /** Repeatable. Call it when the read model has the newer blocks. */
-    public void recover(OrganisationId brand, String party, String id) {
+    public void recover(OrganisationId brand, PartyId party, ProductId id) {
         databases.inTransaction(brand, () -> {
             productRepository
                     .find(id)
@@ -61,11 +63,11 @@ public class CatalogueRestorer {
     }
 
     /** Empty if the product is lost. */
-    public Optional<String> gtinOf(OrganisationId brand, String id) {
+    public Optional<String> gtinOf(OrganisationId brand, ProductId id) {
         return databases.readOnly(brand, () -> productRepository.find(id).map(Product::gtin));
     }
 
-    private Product withoutData(OrganisationId brand, String id, String gtin) {
+    private Product withoutData(OrganisationId brand, ProductId id, String gtin) {
         Product product = new Product(id, gtin, clock.millis());
         product.describe(ProductData.of("GTIN " + gtin, "", Map.of()), keyring.derived(brand), clock.millis());
         productRepository.insert(product);
@@ -73,14 +75,14 @@ public class CatalogueRestorer {
         return product;
     }
 
-    private void recordAgain(OrganisationId brand, String party, Product product) {
+    private void recordAgain(OrganisationId brand, PartyId party, Product product) {
         long submission = outbox.addAgain(
                 brand,
                 party,
                 new com.jitrace.chain.entry.ProductStatement(
-                        product.id(), Optional.empty(), Optional.empty(), product.sheetHash()));
+                        product.id().value(), Optional.empty(), Optional.empty(), product.sheetHash()));
         int version = productVersionRepository.versionsOf(product.id()).size() + 1;
         productVersionRepository.insert(new ProductVersion(
-                new ProductVersion.Id(product.id(), version), product, submission, "JiTrace", clock.millis()));
+                new ProductVersion.Id(product.id().value(), version), product, submission, "JiTrace", clock.millis()));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.job.JobResult;
@@ -112,7 +113,7 @@ class PictureDownloadJob implements JobHandler {
 
     /** The addresses of an incomplete product stay, so that a restarted job reports it too. */
     private void store(JobRun run, ProductRepository.Wanted wanted, List<String> hashes, boolean complete) {
-        String party = organisationDirectory.brandParty(run.organisation());
+        PartyId party = organisationDirectory.brandParty(run.organisation());
         unitOfWork.inTransaction(() -> {
             run.passPointOfNoReturn();
             Product product = productRepository.lock(wanted.id()).orElseThrow();

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.ruleset.RuleSetAppliedEvent;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -65,10 +67,10 @@ class PrivateProductValuesListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> ids = databases.readOnly(brand, productRepository::idsWithOwnValues);
+        List<ProductId> ids = databases.readOnly(brand, productRepository::idsWithOwnValues);
         for (int from = 0; from < ids.size(); from += PRODUCTS_AT_ONCE_MAX) {
-            List<String> some = ids.subList(from, Math.min(ids.size(), from + PRODUCTS_AT_ONCE_MAX));
-            String party = organisationDirectory.brandParty(brand);
+            List<ProductId> some = ids.subList(from, Math.min(ids.size(), from + PRODUCTS_AT_ONCE_MAX));
+            PartyId party = organisationDirectory.brandParty(brand);
             databases.inTransaction(brand, () -> {
                 productVersionWriter.sendWithoutAuthor(brand, party, changes(some, event));
                 return true;
@@ -77,9 +79,9 @@ class PrivateProductValuesListener implements DomainEventListener {
         return Result.DONE;
     }
 
-    private List<ProductVersionWriter.Change> changes(List<String> ids, StoredEvent event) {
+    private List<ProductVersionWriter.Change> changes(List<ProductId> ids, StoredEvent event) {
         List<ProductVersionWriter.Change> changes = new ArrayList<>();
-        for (String id : ids) {
+        for (ProductId id : ids) {
             Product product = productRepository.lock(id).orElseThrow();
             Set<String> privateBefore = product.sheet().privateValues();
             productVersionWriter.withShownValues(product).ifPresent(changes::add);

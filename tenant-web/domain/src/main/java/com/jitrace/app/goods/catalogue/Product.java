@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.key.DerivedKeys;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.ChineseMeasureWord;
@@ -43,8 +44,8 @@ public class Product {
     @SuppressWarnings("NullAway.Init")
     protected Product() {}
 
-    Product(String id, String gtin, long createdAt) {
-        this.id = id;
+    Product(ProductId id, String gtin, long createdAt) {
+        this.id = id.value();
         this.gtin = gtin;
         this.createdAt = createdAt;
         this.name = "";
@@ -77,8 +78,8 @@ public class Product {
     }
 
     /** 32 hex digits. */
-    public String id() {
-        return id;
+    public ProductId id() {
+        return new ProductId(id);
     }
 
     /** GTIN of 14 digits. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
@@ -50,7 +51,7 @@ public class ProductCatalogue {
     }
 
     /** See {@link Product#recordsUnsealing}. It is no part of the product's data, so it makes no new version. */
-    public void setRecordsUnsealing(OrganisationId brand, String productId, boolean records) {
+    public void setRecordsUnsealing(OrganisationId brand, ProductId productId, boolean records) {
         databases.inTransaction(brand, () -> productRepository.setRecordsUnsealing(productId, records));
     }
 
@@ -71,12 +72,12 @@ public class ProductCatalogue {
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
-    public Optional<Product> find(OrganisationId brand, String id) {
+    public Optional<Product> find(OrganisationId brand, ProductId id) {
         return databases.readOnly(brand, () -> productRepository.find(id));
     }
 
     /** The hash of a product's first picture, from the {@link QueryCache}. */
-    public Optional<String> firstPicture(OrganisationId brand, String id) {
+    public Optional<String> firstPicture(OrganisationId brand, ProductId id) {
         return databases.cached(
                 brand,
                 FIRST_PICTURE,
@@ -86,7 +87,7 @@ public class ProductCatalogue {
     }
 
     /** In the open database. */
-    public Optional<Product> find(String id) {
+    public Optional<Product> find(ProductId id) {
         return productRepository.find(id);
     }
 
@@ -106,7 +107,7 @@ public class ProductCatalogue {
     }
 
     /** The same from the {@link QueryCache}. */
-    public List<String> cachedNames(OrganisationId brand, List<String> ids) {
+    public List<String> cachedNames(OrganisationId brand, List<ProductId> ids) {
         return databases.cached(brand, NAMES, ids, () -> productRepository.names(ids));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.regex.Pattern;
 
@@ -41,7 +42,7 @@ public record ProductMediaLink(String sha256, String mediaType, long bytes, Stri
     }
 
     /** Its public path, below the reference of a batch. */
-    public String address(String batchReference) {
+    public String address(BatchRef batchReference) {
         return "/media/" + batchReference + "/" + sha256 + "." + kind().ending();
     }
 

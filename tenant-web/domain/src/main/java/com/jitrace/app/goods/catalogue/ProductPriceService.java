@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -24,17 +25,17 @@ public class ProductPriceService {
         this.productCatalogue = productCatalogue;
     }
 
-    public Optional<Price> find(String productId) {
+    public Optional<Price> find(ProductId productId) {
         return unitOfWork.inTransaction(() -> productRepository.price(productId));
     }
 
     /** Empty until a product has a price. */
     public Optional<Currency> findCurrency() {
-        return unitOfWork.inTransaction(() -> productRepository.currency(""));
+        return unitOfWork.inTransaction(() -> productRepository.currency(ProductId.NONE));
     }
 
     /** Sets or removes a price, unless it returns a fault. The fault's field is "product" for one that is not the brand's. */
-    public Optional<FieldFault> set(String productId, Optional<Price> price) {
+    public Optional<FieldFault> set(ProductId productId, Optional<Price> price) {
         if (productCatalogue.find(unitOfWork.user().organisation(), productId).isEmpty()) {
             return Optional.of(FieldFault.of("product", "order.unknown-product"));
         } else if (price.filter(one -> !one.isValidForAnItem()).isPresent()) {

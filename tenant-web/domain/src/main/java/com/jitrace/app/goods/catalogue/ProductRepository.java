@@ -2,6 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.persistence.RowLocks;
@@ -20,7 +21,7 @@ import org.hibernate.Session;
 /** Reads and writes the table {@code product} in the open database. */
 @Dependent
 public class ProductRepository {
-    record Wanted(String id, String gtin, String name, String pictureAddresses) {}
+    record Wanted(ProductId id, String gtin, String name, String pictureAddresses) {}
 
     private final Session session;
 
@@ -29,12 +30,12 @@ public class ProductRepository {
         this.session = session;
     }
 
-    public Optional<Product> find(String id) {
+    public Optional<Product> find(ProductId id) {
         return Optional.ofNullable(session.find(Product.class, Sql.ascii(id)));
     }
 
     /** The names of the products with these ids, sorted. */
-    public List<String> names(Collection<String> ids) {
+    public List<String> names(Collection<ProductId> ids) {
         return Sql.of("SELECT name FROM product WHERE id IN (?) ORDER BY name", ids)
                 .texts(session);
     }
@@ -56,15 +57,15 @@ public class ProductRepository {
                 .list();
     }
 
-    int setRecordsUnsealing(String productId, boolean records) {
+    int setRecordsUnsealing(ProductId productId, boolean records) {
         return Sql.of("UPDATE product SET records_unsealing = ? WHERE id = ?", records, productId)
                 .update(session);
     }
 
-    Optional<Price> price(String productId) {
+    Optional<Price> price(ProductId productId) {
         return Sql.of(
                         "SELECT price_hundredths, currency FROM product WHERE id = ? AND price_hundredths IS NOT NULL",
-                        Sql.ascii(productId))
+                        productId)
                 .first(
                         session,
                         row -> new Price(
@@ -73,14 +74,14 @@ public class ProductRepository {
     }
 
     /** The one currency of the prices of all products but this one. */
-    public Optional<Currency> currency(String exceptProductId) {
+    public Optional<Currency> currency(ProductId exceptProductId) {
         return Sql.of(
                         "SELECT currency FROM product WHERE price_hundredths IS NOT NULL AND id <> ? LIMIT 1",
-                        Sql.ascii(exceptProductId))
+                        exceptProductId)
                 .first(session, row -> Currency.getInstance(row.getString("currency")));
     }
 
-    void setPrice(String productId, Optional<Price> price) {
+    void setPrice(ProductId productId, Optional<Price> price) {
         Sql.of(
                         "UPDATE product SET price_hundredths = NULLIF(?, 0), currency = ? WHERE id = ?",
                         price.map(Price::hundredths).orElse(0L),
@@ -115,11 +116,11 @@ public class ProductRepository {
                 .list(session, Wanted.class);
     }
 
-    Optional<Product> lock(String id) {
+    Optional<Product> lock(ProductId id) {
         return RowLocks.lock(session, Product.class, Sql.ascii(id));
     }
 
-    void clearPictureAddresses(String id) {
+    void clearPictureAddresses(ProductId id) {
         Sql.of("UPDATE product SET picture_addresses = NULL WHERE id = ?", id).execute(session);
     }
 
@@ -142,12 +143,12 @@ public class ProductRepository {
         session.persist(product);
     }
 
-    public List<String> idsByGtinOrId(String named) {
+    public List<ProductId> idsByGtinOrId(String named) {
         return Sql.of("SELECT id FROM product WHERE gtin = ? OR id = ?", named, named)
-                .texts(session);
+                .ids(session, ProductId::new);
     }
 
-    public List<String> nameOf(String product) {
+    public List<String> nameOf(ProductId product) {
         return Sql.of("SELECT name FROM product WHERE id = ?", product).texts(session);
     }
 
@@ -165,13 +166,13 @@ public class ProductRepository {
     }
 
     /** Whether the pages of its items list the parts inside. */
-    public void setShowsParts(String id, boolean shown) {
+    public void setShowsParts(ProductId id, boolean shown) {
         Sql.of("UPDATE product SET shows_parts = ? WHERE id = ?", shown, id).execute(session);
     }
 
     /** The products that have a value of one of the brand's own fields. */
-    List<String> idsWithOwnValues() {
+    List<ProductId> idsWithOwnValues() {
         return Sql.of("SELECT id FROM product WHERE sheet LIKE ? ORDER BY id", "%\"" + BrandOwnRulePack.PACK + ".%")
-                .texts(session);
+                .ids(session, ProductId::new);
     }
 }

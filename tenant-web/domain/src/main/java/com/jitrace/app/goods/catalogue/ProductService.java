@@ -3,6 +3,8 @@ package com.jitrace.app.goods.catalogue;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaFileQueries;
 import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -122,7 +124,7 @@ public class ProductService {
 
     SaveResult store(List<CatalogueFile.Row> rows, ImportRun run) {
         SignedInUser who = unitOfWork.user();
-        String party = organisationDirectory.brandParty(who.organisation());
+        PartyId party = organisationDirectory.brandParty(who.organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             if (addsWhileSuspended(rows.stream().map(CatalogueFile.Row::gtin))) {
                 return new SaveResult.NotStored(SUSPENDED.problems());
@@ -192,7 +194,7 @@ public class ProductService {
     /** The same with words in further languages. Languages that are not named keep their words; {@link ProductTexts#NONE} removes them. */
     public Import take(ProductForm form, Map<String, ProductTexts> translations) {
         SignedInUser who = unitOfWork.user();
-        String party = organisationDirectory.brandParty(who.organisation());
+        PartyId party = organisationDirectory.brandParty(who.organisation());
         return checked(
                 form,
                 translations,
@@ -265,7 +267,7 @@ public class ProductService {
         return held;
     }
 
-    private Described send(SignedInUser who, String party, List<ProductVersionWriter.Change> changes) {
+    private Described send(SignedInUser who, PartyId party, List<ProductVersionWriter.Change> changes) {
         if (changes.isEmpty()) {
             return new Described(0, 0);
         }
@@ -274,7 +276,7 @@ public class ProductService {
 
     /** Takes a product out of the catalogue: it gets no more codes and releases. Saving its GTIN again brings it back. False for an unknown one. */
     @Allowed(Role.BRAND_ADMIN)
-    public boolean withdraw(String id) {
+    public boolean withdraw(ProductId id) {
         return unitOfWork.inTransaction(() -> {
             Optional<Product> product = productRepository.find(id);
             product.ifPresent(Product::withdraw);
@@ -300,12 +302,12 @@ public class ProductService {
 
     /** The versions of a product of the signed-in brand, newest first; empty for an unknown product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<ProductVersion> versions(String product) {
+    public List<ProductVersion> versions(ProductId product) {
         return unitOfWork.inTransaction(() -> productVersionRepository.versionsOf(product));
     }
 
     /** The data of one version of a product of the signed-in brand. Saving them again restores that version. */
-    public Optional<ProductData> version(String product, int number) {
+    public Optional<ProductData> version(ProductId product, int number) {
         return unitOfWork.readOnly(
                 () -> productVersionRepository.sheetNumbered(product, number).map(ProductDataVersion::sheet));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.catalogue;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
@@ -25,22 +26,22 @@ public class ProductVersionRepository {
     }
 
     /** The newest version with each set of attributes that the product has had, newest first, with the time at which it first had that set. */
-    public List<ProductDataVersion> withDistinctAttributes(String product) {
+    public List<ProductDataVersion> withDistinctAttributes(ProductId product) {
         return read(product, Sql.of("""
                 SELECT MAX(p.version) AS version, MIN(p.written_at) AS written_at FROM product_version p JOIN document s ON s.hash = COALESCE(p.data_hash, p.sheet_hash)
                 WHERE p.product_id = ? GROUP BY SHA2(JSON_EXTRACT(s.content, '$.attributes'), 256)""", product));
     }
 
-    public Optional<ProductDataVersion> sheetNumbered(String product, int version) {
+    public Optional<ProductDataVersion> sheetNumbered(ProductId product, int version) {
         return newest(product, Sql.of("version = ?", version));
     }
 
-    public Optional<ProductDataVersion> sheetAt(String product, long time) {
+    public Optional<ProductDataVersion> sheetAt(ProductId product, long time) {
         return newest(product, Sql.of("written_at <= ?", time));
     }
 
     /** Its attributes. One that it lacks has the value with which it was added, because a still later one may describe the next vintage. */
-    Map<String, String> firstValues(ProductDataVersion pastSheet, String product, Set<String> wanted) {
+    Map<String, String> firstValues(ProductDataVersion pastSheet, ProductId product, Set<String> wanted) {
         Map<String, String> values = new HashMap<>();
         if (!pastSheet.sheet().attributes().keySet().containsAll(wanted)) {
             Sql later = Sql.of(
@@ -57,11 +58,11 @@ public class ProductVersionRepository {
     }
 
     /** The versions of a product, newest first. */
-    List<ProductVersion> versionsOf(String product) {
+    List<ProductVersion> versionsOf(ProductId product) {
         return session.createQuery(
                         "from ProductVersion v where v.id.productId = :product order by v.id.version desc",
                         ProductVersion.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .list();
     }
 
@@ -69,7 +70,7 @@ public class ProductVersionRepository {
         session.persist(productVersion);
     }
 
-    private Optional<ProductDataVersion> newest(String product, Sql condition) {
+    private Optional<ProductDataVersion> newest(ProductId product, Sql condition) {
         return read(
                         product,
                         Sql.of(
@@ -80,7 +81,7 @@ public class ProductVersionRepository {
                 .findFirst();
     }
 
-    private List<ProductDataVersion> read(String product, Sql chosen) {
+    private List<ProductDataVersion> read(ProductId product, Sql chosen) {
         return Sql.of("""
                 SELECT c.version, c.written_at, d.content FROM (?) c JOIN product_version v ON v.product_id = ? AND v.version = c.version
                 JOIN document d ON d.hash = COALESCE(v.data_hash, v.sheet_hash) ORDER BY c.version DESC""", chosen, product)

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
 import com.jitrace.app.extension.ruleset.RuleSetRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -69,7 +71,7 @@ class ProductVersionWriter {
             return Optional.empty();
         }
         Product product = known.orElseGet(() -> {
-            String id = keyring.derived(databases.workingFor()).productId(gtin.value());
+            ProductId id = keyring.derived(databases.workingFor()).productId(gtin.value());
             Product added = new Product(id, gtin.value(), clock.millis());
             productRepository.insert(added);
             return added;
@@ -116,16 +118,16 @@ class ProductVersionWriter {
     private Statement statement(Product product, Gtin gtin, boolean isNew) {
         if (!isNew) {
             return new com.jitrace.chain.entry.ProductStatement(
-                    product.id(), Optional.empty(), Optional.empty(), product.sheetHash());
+                    product.id().value(), Optional.empty(), Optional.empty(), product.sheetHash());
         }
         String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("gtin", gtin.value()));
 
         return new com.jitrace.chain.entry.ProductStatement(
-                product.id(), Optional.empty(), Optional.of(commitment), product.sheetHash());
+                product.id().value(), Optional.empty(), Optional.of(commitment), product.sheetHash());
     }
 
     /** Sends the changes to the chain as one row of the outbox, whose id it returns, and stores their versions. */
-    long send(SignedInUser who, String party, List<Change> changes) {
+    long send(SignedInUser who, PartyId party, List<Change> changes) {
         List<Statement> statements = changes.stream().map(Change::statement).toList();
         long outboxRow = outbox.add(who.organisation(), party, "product", who, statements);
         storeVersions(changes, outboxRow, who.displayName());
@@ -133,7 +135,7 @@ class ProductVersionWriter {
     }
 
     /** The same for changes that follow from an earlier decision. */
-    void sendWithoutAuthor(OrganisationId brand, String party, List<Change> changes) {
+    void sendWithoutAuthor(OrganisationId brand, PartyId party, List<Change> changes) {
         if (!changes.isEmpty()) {
             storeVersions(
                     changes,
@@ -147,10 +149,14 @@ class ProductVersionWriter {
 
     private void storeVersions(List<Change> changes, long outboxRow, String author) {
         for (Change change : changes) {
-            String product = change.product().id();
+            ProductId product = change.product().id();
             int version = productVersionRepository.versionsOf(product).size() + 1;
             productVersionRepository.insert(new ProductVersion(
-                    new ProductVersion.Id(product, version), change.product(), outboxRow, author, clock.millis()));
+                    new ProductVersion.Id(product.value(), version),
+                    change.product(),
+                    outboxRow,
+                    author,
+                    clock.millis()));
         }
     }
 }

@@ -62,7 +62,8 @@ public class ProductWithoutGtinService {
                         List.of(productCatalogue
                                 .withGtin(brand, gtin.value())
                                 .orElseThrow()
-                                .id()),
+                                .id()
+                                .value()),
                         1,
                         0,
                         stored.submissions())

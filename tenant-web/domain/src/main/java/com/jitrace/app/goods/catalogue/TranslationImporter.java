@@ -2,6 +2,7 @@ package com.jitrace.app.goods.catalogue;
 
 import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
 import com.jitrace.app.goods.translation.TranslatedBrandText;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -100,13 +101,13 @@ public class TranslationImporter implements Importer {
     @Override
     public Writer check(ImportFileCheck check) {
         unitOfWork.readOnly(() -> draft(check));
-        String party = organisationDirectory.brandParty(unitOfWork.user().organisation());
+        PartyId party = organisationDirectory.brandParty(unitOfWork.user().organisation());
         // drafted again in the transaction, so that a product that was changed meanwhile keeps that change
         return run -> unitOfWork.inTransaction(() ->
                 run.whole(() -> store(ImportFileCheck.of(check.file(), check.options()), party)));
     }
 
-    private SaveResult store(ImportFileCheck check, String party) {
+    private SaveResult store(ImportFileCheck check, PartyId party) {
         Draft draft = draft(check);
         if (!check.isGood()) {
             return new SaveResult.NotStored(check.faults());

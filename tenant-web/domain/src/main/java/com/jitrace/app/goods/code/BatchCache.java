@@ -6,6 +6,7 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
 import com.jitrace.app.goods.serial.store.SerialTextReader;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -91,7 +92,7 @@ class BatchCache {
     }
 
     /** The brand is part of the key, so that a batch is found only for the organisation from whose database it was read. */
-    private record Whose(OrganisationId brand, String ref) {}
+    private record Whose(OrganisationId brand, BatchRef ref) {}
 
     private final Databases databases;
     private final Keyring keyring;
@@ -118,13 +119,13 @@ class BatchCache {
     }
 
     /** Call it outside transactions. */
-    Optional<Batch> read(OrganisationId brand, String ref) {
+    Optional<Batch> read(OrganisationId brand, BatchRef ref) {
         return Optional.ofNullable(known.getIfPresent(new Whose(brand, ref)))
                 .or(() -> databases.inTransaction(brand, () -> of(brand, ref)));
     }
 
     /** Call it in a session on the brand's database. */
-    Optional<Batch> of(OrganisationId brand, String ref) {
+    Optional<Batch> of(OrganisationId brand, BatchRef ref) {
         Whose whose = new Whose(brand, ref);
         return Optional.ofNullable(known.getIfPresent(whose))
                 .or(() -> codeBatchRepository.find(ref).map(row -> {

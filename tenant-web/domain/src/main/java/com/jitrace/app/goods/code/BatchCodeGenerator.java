@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -29,7 +30,7 @@ final class BatchCodeGenerator {
     private static final int INNER_SYMBOLS = 12;
     private static final byte[] ITEM_TAG = "jitrace/v1/item\n".getBytes(StandardCharsets.US_ASCII);
 
-    private final String ref;
+    private final BatchRef ref;
     private final Gtin gtin;
     private final int count;
     private final CodeBodyCipher cipher;
@@ -37,8 +38,11 @@ final class BatchCodeGenerator {
     private final Mac claimMac;
     private final MessageDigest sha256;
 
-    BatchCodeGenerator(String ref, Gtin gtin, int count, byte[] batchKey) {
-        if (count < 1 || count > COUNT_MAX || ref.length() != Code.REF_SYMBOLS || batchKey.length != KEY_BYTES) {
+    BatchCodeGenerator(BatchRef ref, Gtin gtin, int count, byte[] batchKey) {
+        if (count < 1
+                || count > COUNT_MAX
+                || ref.value().length() != Code.REF_SYMBOLS
+                || batchKey.length != KEY_BYTES) {
             throw new IllegalArgumentException("not a batch: ref " + ref + ", " + count + " codes");
         }
         this.ref = ref;
@@ -138,11 +142,11 @@ final class BatchCodeGenerator {
         return text.append(CrockfordBase32.check(text.toString())).toString();
     }
 
-    static byte[] derive(byte[] batchKey, String ref, String use) {
+    static byte[] derive(byte[] batchKey, BatchRef ref, String use) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(
                 batchKey,
-                ref.getBytes(StandardCharsets.US_ASCII),
+                ref.value().getBytes(StandardCharsets.US_ASCII),
                 ("jitrace/v1/" + use).getBytes(StandardCharsets.US_ASCII)));
         byte[] out = new byte[KEY_BYTES];
         hkdf.generateBytes(out, 0, out.length);

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.sync.chainstatus.ChainAvailability;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -31,22 +32,22 @@ public class BatchRefGenerator {
      * A batch reference for a new order; call it before the order's transaction. This node knows no batch with this reference; should two nodes
      * choose the same one at once, the chain refuses the second. Refused while the network certifies no blocks, except for background jobs.
      */
-    public String unusedRef() {
+    public BatchRef unusedRef() {
         if (user.origin().isRefusedAtStandstill()) {
             chainAvailability.mustBeOpen();
         }
-        String ref = newRef();
+        BatchRef ref = newRef();
         while (codeBatchIssuerRepository.owner(ref).isPresent()) {
             ref = newRef();
         }
         return ref;
     }
 
-    private String newRef() {
+    private BatchRef newRef() {
         StringBuilder ref = new StringBuilder();
         for (int i = 0; i < Code.REF_SYMBOLS; i++) {
             ref.append(CrockfordBase32.symbol(random.nextInt(CrockfordBase32.ALPHABET.length())));
         }
-        return ref.toString();
+        return new BatchRef(ref.toString());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,8 +58,8 @@ public record Code(String value) {
     }
 
     /** The five symbols that identify the batch. */
-    public String ref() {
-        return value.substring(0, REF_SYMBOLS);
+    public BatchRef ref() {
+        return new BatchRef(value.substring(0, REF_SYMBOLS));
     }
 
     /** For reading: 7F3KQ 01DXM 44TZR 9PKCA. */

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -43,9 +45,9 @@ public class CodeBatch {
     @SuppressWarnings("NullAway.Init")
     protected CodeBatch() {}
 
-    CodeBatch(String ref, String productId, Gtin gtin, int count, String licenceId) {
-        this.ref = ref;
-        this.productId = productId;
+    CodeBatch(BatchRef ref, ProductId productId, Gtin gtin, int count, String licenceId) {
+        this.ref = ref.value();
+        this.productId = productId.value();
         this.gtin = gtin.value();
         this.count = count;
         this.licenceId = licenceId;
@@ -87,12 +89,12 @@ public class CodeBatch {
     }
 
     /** The five symbols that every code of the batch starts with. */
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     public Gtin gtin() {

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import jakarta.enterprise.context.Dependent;
@@ -15,7 +17,7 @@ import org.hibernate.Session;
 public class CodeBatchRepository {
     private static final List<CodeBatch.State> LIVE = List.of(CodeBatch.State.ORDERED, CodeBatch.State.SENT);
 
-    record BatchSize(String ref, int count) {}
+    record BatchSize(BatchRef ref, int count) {}
 
     private final Session session;
 
@@ -25,8 +27,8 @@ public class CodeBatchRepository {
     }
 
     /** Of a batch whose issue was sent. */
-    public long submission(String ref) {
-        return session.find(CodeBatch.class, ref).outboxId();
+    public long submission(BatchRef ref) {
+        return session.find(CodeBatch.class, Sql.ascii(ref)).outboxId();
     }
 
     long reserved(String licence) {
@@ -63,18 +65,19 @@ public class CodeBatchRepository {
                 .sum();
     }
 
-    public boolean hasItem(String ref, int first) {
+    public boolean hasItem(BatchRef ref, int first) {
         return Sql.of("SELECT COUNT(*) FROM code_batch WHERE ref = ? AND count > ?", ref, first)
                         .number(session)
                 > 0;
     }
 
-    public List<String> refs() {
-        return session.createQuery("select b.ref from CodeBatch b", String.class)
-                .list();
+    public List<BatchRef> refs() {
+        return session.createQuery("select b.ref from CodeBatch b", String.class).list().stream()
+                .map(BatchRef::new)
+                .toList();
     }
 
-    public Optional<CodeBatch> find(String ref) {
+    public Optional<CodeBatch> find(BatchRef ref) {
         return Optional.ofNullable(session.find(CodeBatch.class, Sql.ascii(ref)));
     }
 
@@ -100,12 +103,13 @@ public class CodeBatchRepository {
         return Sql.of("SELECT COUNT(*) FROM code_batch").number(session) == 0;
     }
 
-    public Map<String, Long> countsByRef() {
-        return Sql.of("SELECT ref, count FROM code_batch").sums(session);
+    public Map<BatchRef, Long> countsByRef() {
+        return Sql.of("SELECT ref, count FROM code_batch").sumsBy(session, BatchRef::new);
     }
 
-    public Optional<String> productOf(String ref) {
+    public Optional<ProductId> productOf(BatchRef ref) {
         return Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()
+                .map(ProductId::new)
                 .findFirst();
     }
 

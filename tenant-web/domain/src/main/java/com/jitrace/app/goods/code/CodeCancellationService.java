@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -57,7 +58,7 @@ public class CodeCancellationService {
     }
 
     /** Cancels items first…last (both included) of a batch, if none of them was released. */
-    public Cancellation cancel(String ref, int first, int last) {
+    public Cancellation cancel(BatchRef ref, int first, int last) {
         SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             Optional<CertifiedBatch> batch = readModelQueries.batch(ref);
@@ -80,7 +81,7 @@ public class CodeCancellationService {
 
     private Cancellation send(SignedInUser who, CertifiedBatch batch, IndexRanges ranges) {
         CancelStatement cancel = new CancelStatement(
-                new EventGoods.Loose(List.of(new BatchItems(batch.ref(), ranges))),
+                new EventGoods.Loose(List.of(new BatchItems(batch.ref().value(), ranges))),
                 EventDetails.none().withAt(clock.millis()));
         long row = outbox.add(who.organisation(), batch.brand(), "cancel", who, List.of(cancel));
         return new Waiting(row, ranges.count());

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import jakarta.persistence.Entity;
@@ -29,8 +30,8 @@ public class CodeDownload {
     @SuppressWarnings("NullAway.Init")
     protected CodeDownload() {}
 
-    public CodeDownload(String ref, SignedInUser who, String job, Job.Result file, long at) {
-        this.ref = ref;
+    public CodeDownload(BatchRef ref, SignedInUser who, String job, Job.Result file, long at) {
+        this.ref = ref.value();
         this.accountId = who.accountId();
         this.accountName = who.displayName();
         this.rowsGiven = Math.toIntExact(file.rows());
@@ -41,8 +42,8 @@ public class CodeDownload {
     }
 
     /** A list that was given to a user of another organisation, without a job of this brand; the entry names that organisation. */
-    public CodeDownload(String ref, SignedInUser who, int rows, String sha256, long at) {
-        this.ref = ref;
+    public CodeDownload(BatchRef ref, SignedInUser who, int rows, String sha256, long at) {
+        this.ref = ref.value();
         this.accountId = who.accountId();
         this.accountName = who.organisationName();
         this.rowsGiven = rows;
@@ -70,8 +71,8 @@ public class CodeDownload {
         return jobId == null ? "" : jobId;
     }
 
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     public String accountId() {

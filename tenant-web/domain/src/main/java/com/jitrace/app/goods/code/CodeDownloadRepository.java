@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -28,7 +29,7 @@ public class CodeDownloadRepository {
                 .list();
     }
 
-    void addRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, String ref, long count) {
+    void addRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, BatchRef ref, long count) {
         Sql.of(
                         "INSERT INTO code_read (day_start, reader, purpose, ref, codes) VALUES (?) ON DUPLICATE KEY UPDATE codes = codes + ?",
                         List.of(day, reader, purpose.name(), ref, count),
@@ -36,7 +37,7 @@ public class CodeDownloadRepository {
                 .execute(session);
     }
 
-    long codesRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, String ref) {
+    long codesRead(long day, String reader, ItemCodeAccessService.CodePurpose purpose, BatchRef ref) {
         return Sql.of(
                         "SELECT codes FROM code_read WHERE day_start = ? AND reader = ? AND purpose = ? AND ref = ?",
                         day,

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -135,8 +136,8 @@ public class CodeDownloadService {
             return false;
         }
         Job written = jobRepository.find(link.subject()).orElseThrow();
-        codeDownloadRepository.insert(
-                new CodeDownload(written.subject(), who, link.subject(), file.result(), unitOfWork.now()));
+        codeDownloadRepository.insert(new CodeDownload(
+                new BatchRef(written.subject()), who, link.subject(), file.result(), unitOfWork.now()));
         log.recordInTransaction(who, SecurityEvent.Kind.EXPORT, file.result().name());
         return true;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CanonicalJson;
 
@@ -9,7 +10,7 @@ import com.jitrace.chain.entry.CanonicalJson;
  * @param ref the batch
  * @param secret whether the list has the hidden codes, with which an owner claims an item; a printer of labels does not need them
  */
-record CodeExport(String ref, Format format, int first, int last, boolean secret) {
+record CodeExport(BatchRef ref, Format format, int first, int last, boolean secret) {
     /** Kind of the approval request and of the job. */
     static final String KIND = "codes.export";
 
@@ -46,7 +47,7 @@ record CodeExport(String ref, Format format, int first, int last, boolean secret
     /** @param batchCount codes in the batch; the administrator who decides sees it beside the number of requested codes */
     CanonicalJson json(int batchCount) {
         return CanonicalJson.EMPTY
-                .with("batch", ref)
+                .with("batch", ref.value())
                 .with("first", first)
                 .with("format", format.name())
                 .with("last", last)
@@ -59,7 +60,7 @@ record CodeExport(String ref, Format format, int first, int last, boolean secret
     static CodeExport read(CanonicalJson json) {
         Format format = Format.valueOf(json.text("format"));
         return new CodeExport(
-                json.text("batch"),
+                new BatchRef(json.text("batch")),
                 format,
                 Math.toIntExact(json.whole("first")),
                 Math.toIntExact(json.whole("last")),

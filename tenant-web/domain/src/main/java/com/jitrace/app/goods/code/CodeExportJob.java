@@ -2,6 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -92,7 +93,7 @@ public class CodeExportJob implements JobHandler {
         }
         return new JobResult.Finished(
                 Optional.of(result.written(export.fileName(), export.format().mediaType, export.count())),
-                export.ref());
+                export.ref().value());
     }
 
     /**
@@ -100,13 +101,13 @@ public class CodeExportJob implements JobHandler {
      *
      * @param written hears the index of each item
      */
-    public void writeBatch(JobRun run, String ref, OutputStream out, IntConsumer written) throws IOException {
+    public void writeBatch(JobRun run, BatchRef ref, OutputStream out, IntConsumer written) throws IOException {
         BatchCodeGenerator codes = codes(run, ref);
         writeLines(run, new CodeExport(ref, CodeExport.Format.CSV, 0, codes.count() - 1, true), codes, out, written);
     }
 
     /** The same for their salts, one line of hex digits each. With the codes they give each leaf and path of the batch's commitment. */
-    public void writeSalts(JobRun run, String ref, OutputStream out, IntConsumer written) throws IOException {
+    public void writeSalts(JobRun run, BatchRef ref, OutputStream out, IntConsumer written) throws IOException {
         BatchCodeGenerator codes = codes(run, ref);
         for (int item = 0; item < codes.count(); item++) {
             out.write((HexFormat.of().formatHex(codes.salt(item)) + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -114,7 +115,7 @@ public class CodeExportJob implements JobHandler {
         }
     }
 
-    private BatchCodeGenerator codes(JobRun run, String ref) {
+    private BatchCodeGenerator codes(JobRun run, BatchRef ref) {
         return codes(
                 run,
                 ref,
@@ -123,7 +124,7 @@ public class CodeExportJob implements JobHandler {
                         () -> codeBatchRepository.find(ref).orElseThrow().count()));
     }
 
-    private BatchCodeGenerator codes(JobRun run, String ref, int count) {
+    private BatchCodeGenerator codes(JobRun run, BatchRef ref, int count) {
         return databases
                 .inTransaction(
                         run.organisation(),
@@ -202,7 +203,7 @@ public class CodeExportJob implements JobHandler {
     }
 
     /** The serials of an adopted batch, one in each line, in the order of its items. */
-    public void writeSerials(JobRun run, String ref, OutputStream out, Runnable alive) throws IOException {
+    public void writeSerials(JobRun run, BatchRef ref, OutputStream out, Runnable alive) throws IOException {
         int count = itemCodeAccessService.findBatch(ref).orElseThrow().batchCount();
         ItemCodeAccessService.RevealedCodes codes = itemCodeAccessService
                 .open(run.organisation(), CodePurpose.APPROVED_FILE, ref, count)

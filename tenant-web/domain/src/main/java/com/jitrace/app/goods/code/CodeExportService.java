@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -75,7 +76,7 @@ public class CodeExportService implements ApprovalHandler {
      * @param named the format: "csv", a list with the hidden codes; "print", the same without them, for a printer; or labels as "svg", "pdf" or "zpl"
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Asking ask(String ref, String named, int first, int last) {
+    public Asking ask(BatchRef ref, String named, int first, int last) {
         String format = named.toLowerCase(Locale.ROOT);
         SignedInUser who = user.required();
         if (!FORMATS.contains(format)) {
@@ -98,7 +99,8 @@ public class CodeExportService implements ApprovalHandler {
                 return new NotAsked("export.too-many-labels", String.format("%,d", CodeExport.LABELS_PER_ZIP_MAX));
             }
             return new Asked(
-                    approvalService.ask(new ApprovalRequestContent(CodeExport.KIND, ref, export.json(batch.count()))),
+                    approvalService.ask(
+                            new ApprovalRequestContent(CodeExport.KIND, ref.value(), export.json(batch.count()))),
                     export.count(),
                     batch.count());
         });
@@ -106,7 +108,7 @@ public class CodeExportService implements ApprovalHandler {
 
     /** Requests all codes of a batch. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Asking askForAll(String ref, String format) {
+    public Asking askForAll(BatchRef ref, String format) {
         int last = databases.inTransaction(
                 user.required().organisation(),
                 () -> readModelQueries
@@ -133,7 +135,7 @@ public class CodeExportService implements ApprovalHandler {
             hiddenCodeRangeRepository.add(export.ref(), export.first(), export.last());
         }
         Job job = jobService.start(new com.jitrace.app.organisation.job.JobRequest(
-                CodeExport.KIND, export.ref(), request.content(), export.count()));
+                CodeExport.KIND, export.ref().value(), request.content(), export.count()));
         return new Executed("job:" + job.id());
     }
 }

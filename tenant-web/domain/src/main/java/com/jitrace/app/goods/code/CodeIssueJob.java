@@ -2,6 +2,8 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
@@ -94,7 +96,7 @@ public class CodeIssueJob implements JobHandler {
 
     @Override
     public JobResult run(JobRun run) throws InterruptedException {
-        String ref = run.parameters().text("batch");
+        BatchRef ref = new BatchRef(run.parameters().text("batch"));
         Optional<Unissued> codes = databases.inTransaction(run.organisation(), () -> unissued(run.organisation(), ref));
         if (codes.isPresent()) {
             CommitmentTree tree = codes.get().tree(hashed -> run.progress(hashed, codes.get().count));
@@ -103,11 +105,11 @@ public class CodeIssueJob implements JobHandler {
                 return send(run.who(), ref, tree);
             });
         }
-        return new JobResult.Finished(Optional.empty(), ref);
+        return new JobResult.Finished(Optional.empty(), ref.value());
     }
 
     /** Empty when the issue was sent before a restart of the job. */
-    public Optional<Unissued> unissued(OrganisationId brand, String ref) {
+    public Optional<Unissued> unissued(OrganisationId brand, BatchRef ref) {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         return batch.state() == CodeBatch.State.ORDERED
                 ? Optional.of(new Unissued(batch, keyring.unwrapBatchKey(brand, ref, batch.wrappedKey())))
@@ -115,17 +117,17 @@ public class CodeIssueJob implements JobHandler {
     }
 
     /** Returns the submission. */
-    public long send(SignedInUser who, String ref, CommitmentTree tree) {
+    public long send(SignedInUser who, BatchRef ref, CommitmentTree tree) {
         CodeBatch batch = codeBatchRepository.find(ref).orElseThrow();
         CertifiedLicence licence =
                 licenceAndAuthorisationQueries.findLicence(batch.licenceId()).orElseThrow();
         codeMerkleTreeRepository.insert(new CommitmentTreeNodes(ref, tree));
         IssueCodesStatement issue = new IssueCodesStatement(
-                ref,
-                licence.brand(),
+                ref.value(),
+                licence.brand().value(),
                 batch.count(),
                 licence.id(),
-                batch.productId(),
+                batch.productId().value(),
                 tree.root().hex());
         batch.sent(tree, outbox.add(who.organisation(), licence.brand(), "issue", who, List.of(issue)));
         return batch.outboxId();
@@ -139,7 +141,9 @@ public class CodeIssueJob implements JobHandler {
             OrganisationId brand, OutboxRestoreRepository.Certified certified, IssueCodesStatement issue) {
         Optional<CodeBatch> found = databases.inTransaction(
                 brand,
-                () -> codeBatchRepository.find(issue.batch()).or(() -> withDerivedKey(brand, issue, certified.time())));
+                () -> codeBatchRepository
+                        .find(new BatchRef(issue.batch()))
+                        .or(() -> withDerivedKey(brand, issue, certified.time())));
         if (found.isEmpty() || found.get().state() == CodeBatch.State.SENT) {
             return found.isPresent();
         }
@@ -150,26 +154,30 @@ public class CodeIssueJob implements JobHandler {
         return tree.root().hex().equals(issue.root())
                 && databases.inTransaction(brand, () -> {
                     codeBatchRepository.merge(batch).sent(tree, outboxRestoreRepository.add(certified, issue));
-                    codeMerkleTreeRepository.insert(new CommitmentTreeNodes(issue.batch(), tree));
+                    codeMerkleTreeRepository.insert(new CommitmentTreeNodes(new BatchRef(issue.batch()), tree));
                     codeBatchRepository.flush();
                     // whether its labels have hidden codes is lost too, and their buyers must be able to register
-                    hiddenCodeRangeRepository.add(issue.batch(), 0, issue.count() - 1);
+                    hiddenCodeRangeRepository.add(new BatchRef(issue.batch()), 0, issue.count() - 1);
                     return true;
                 });
     }
 
     private Optional<CodeBatch> withDerivedKey(OrganisationId brand, IssueCodesStatement issue, long time) {
-        byte[] key = keyring.derived(brand).batchKey(issue.batch());
+        byte[] key = keyring.derived(brand).batchKey(new BatchRef(issue.batch()));
         return productRepository
-                .find(issue.product())
+                .find(new ProductId(issue.product()))
                 .map(product -> new CodeBatch(
-                                issue.batch(), product.id(), new Gtin(product.gtin()), issue.count(), issue.licence())
-                        .ordered("", keyring.wrapBatchKey(brand, issue.batch(), key), "", time));
+                                new BatchRef(issue.batch()),
+                                product.id(),
+                                new Gtin(product.gtin()),
+                                issue.count(),
+                                issue.licence())
+                        .ordered("", keyring.wrapBatchKey(brand, new BatchRef(issue.batch()), key), "", time));
     }
 
     /** Frees the quota. */
     @Override
     public void givenUp(CanonicalJson parameters) {
-        codeBatchRepository.find(parameters.text("batch")).ifPresent(CodeBatch::givenUp);
+        codeBatchRepository.find(new BatchRef(parameters.text("batch"))).ifPresent(CodeBatch::givenUp);
     }
 }

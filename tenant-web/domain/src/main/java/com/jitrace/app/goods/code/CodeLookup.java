@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.credential.SecretText;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -79,7 +80,7 @@ public class CodeLookup {
         Map<String, Code> codes = new HashMap<>();
         labels.forEach((text, label) -> Code.read(label.serial()).ifPresent(code -> codes.put(text, code)));
         Map<Code, IssuedItem> issued = locate(codes.values());
-        Map<String, SerialIndex.OtherItems> others = new HashMap<>();
+        Map<BatchRef, SerialIndex.OtherItems> others = new HashMap<>();
         Map<String, IssuedItem> mayBeLinked = new HashMap<>();
         Map<String, PrintedSerial> printed = new HashMap<>();
         labels.forEach((text, label) -> {
@@ -112,7 +113,7 @@ public class CodeLookup {
         });
         found.putAll(serials.find(self, Set.copyOf(tidied.values())));
         printed.putAll(tidied);
-        Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+        Map<BatchRef, Optional<BatchCache.Batch>> byRef = new HashMap<>();
         printed.forEach((text, serial) -> Optional.ofNullable(found.get(serial))
                 .filter(item ->
                         !meansOriginal(self, issued.get(codes.get(text)), item) || serials.isComingTo(self, item))
@@ -137,7 +138,7 @@ public class CodeLookup {
             ofBatch.forEach(named -> indexes.set(named.getValue().index()));
             IssuedItem any = ofBatch.getFirst().getValue();
             Map<Integer, SerialIndex.AdoptedItem> carriers = serials.carriers(any.brand(), any.ref(), indexes);
-            Map<String, Optional<BatchCache.Batch>> byRef = new HashMap<>();
+            Map<BatchRef, Optional<BatchCache.Batch>> byRef = new HashMap<>();
             ofBatch.forEach(named -> Optional.ofNullable(
                             carriers.get(named.getValue().index()))
                     .flatMap(item ->
@@ -209,7 +210,7 @@ public class CodeLookup {
     }
 
     /** Whether the batch's items have serials that can be guessed, so that a scan shows no possession. Call it outside transactions. */
-    public boolean isGuessable(String ref) {
+    public boolean isGuessable(BatchRef ref) {
         return batch(ref).filter(BatchCache.Batch::isGuessable).isPresent();
     }
 
@@ -231,7 +232,7 @@ public class CodeLookup {
     }
 
     /** Finds the items of one batch later, without the database. It holds the batch's key in memory for as long as it is kept. */
-    public Optional<Function<Code, Optional<IssuedItem>>> locator(OrganisationId brand, String ref) {
+    public Optional<Function<Code, Optional<IssuedItem>>> locator(OrganisationId brand, BatchRef ref) {
         return batchCache
                 .of(brand, ref)
                 .map(batch ->
@@ -240,7 +241,7 @@ public class CodeLookup {
 
     /** The items of many codes; codes that were never issued are left out. */
     public Map<Code, IssuedItem> locate(Collection<Code> codes) {
-        Map<String, List<Code>> byRef = codes.stream().distinct().collect(Collectors.groupingBy(Code::ref));
+        Map<BatchRef, List<Code>> byRef = codes.stream().distinct().collect(Collectors.groupingBy(Code::ref));
         Map<Code, IssuedItem> found = new LinkedHashMap<>();
         byRef.forEach((ref, ofBatch) -> batch(ref).ifPresent(batch -> found.putAll(locate(batch, ofBatch))));
         return found;
@@ -255,7 +256,7 @@ public class CodeLookup {
         });
     }
 
-    private Optional<BatchCache.Batch> batch(String ref) {
+    private Optional<BatchCache.Batch> batch(BatchRef ref) {
         return codeBatchIssuerRepository.owner(ref).flatMap(brand -> batchCache.read(brand, ref));
     }
 
@@ -272,12 +273,12 @@ public class CodeLookup {
     }
 
     /** Empty when the chain has no such batch of a brand on this platform. */
-    public Optional<IssuedBatch> findBatch(String ref) {
+    public Optional<IssuedBatch> findBatch(BatchRef ref) {
         return batch(ref).map(BatchCache.Batch::facts);
     }
 
     /** Gives the index of each code of one of the brand's batches; call it in a transaction on the brand's database. */
-    public Function<Code, OptionalInt> indexes(OrganisationId brand, String ref) {
+    public Function<Code, OptionalInt> indexes(OrganisationId brand, BatchRef ref) {
         BatchCache.Batch batch = batchCache.of(brand, ref).orElseThrow();
         return code -> batch.withCodes(codes -> codes.index(code));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.hibernate.Session;
@@ -20,7 +21,7 @@ class CodeMerkleTreeRepository {
         return CommitmentTree.read(
                 item.batchCount(),
                 session.createQuery("select t.upperNodes from CommitmentTreeNodes t where t.ref = :ref", byte[].class)
-                        .setParameter("ref", item.ref())
+                        .setParameter("ref", Sql.ascii(item.ref()))
                         .getSingleResult());
     }
 

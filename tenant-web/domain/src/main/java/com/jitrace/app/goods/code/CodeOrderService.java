@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -31,7 +33,7 @@ public class CodeOrderService {
      * @param ref the five symbols that identify the batch
      * @param job the job that computes the commitment and sends the issue
      */
-    public record Ordered(String ref, String job) implements Order {}
+    public record Ordered(BatchRef ref, String job) implements Order {}
 
     /**
      * Nothing was ordered.
@@ -64,12 +66,12 @@ public class CodeOrderService {
     }
 
     /** Orders codes for a product of the signed-in brand. */
-    public Order order(String productId, int count) {
+    public Order order(ProductId productId, int count) {
         if (count < 1 || count > CODES_MAX) {
             return new NotOrdered("order.count", String.format("%,d", CODES_MAX));
         }
         SignedInUser who = user.required();
-        String ref = batchRefGenerator.unusedRef();
+        BatchRef ref = batchRefGenerator.unusedRef();
         return databases.inTransaction(who.organisation(), () -> {
             reserving.alone();
             return reserving.reserve(who, ref, productId, count);
@@ -89,8 +91,8 @@ public class CodeOrderService {
 
     /** One order of the signed-in brand. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Optional<CodeBatch> find(String ref) {
-        return ref.matches("[0-9A-Za-z]{" + Code.REF_SYMBOLS + "}")
+    public Optional<CodeBatch> find(BatchRef ref) {
+        return ref.value().matches("[0-9A-Za-z]{" + Code.REF_SYMBOLS + "}")
                 ? databases.inTransaction(user.required().organisation(), () -> codeBatchRepository.find(ref))
                 : Optional.empty();
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.code;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,7 +18,7 @@ class CommitmentTreeCache {
     private static final long BYTES_MAX = 32L << 20;
 
     /** The brand is part of the key, so that a cached tree is found only for the organisation from whose database it was read. */
-    private record Whose(OrganisationId brand, String ref) {}
+    private record Whose(OrganisationId brand, BatchRef ref) {}
 
     private final Cache<Whose, CommitmentTree> trees = Caffeine.newBuilder()
             .maximumWeight(BYTES_MAX)

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -16,12 +17,12 @@ public class CommitmentTreeNodes {
     @SuppressWarnings("NullAway.Init")
     protected CommitmentTreeNodes() {}
 
-    CommitmentTreeNodes(String ref, CommitmentTree tree) {
-        this.ref = ref;
+    CommitmentTreeNodes(BatchRef ref, CommitmentTree tree) {
+        this.ref = ref.value();
         this.upperNodes = tree.stored();
     }
 
-    String ref() {
-        return ref;
+    BatchRef ref() {
+        return new BatchRef(ref);
     }
 }

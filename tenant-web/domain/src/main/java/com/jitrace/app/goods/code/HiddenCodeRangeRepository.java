@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.code;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
@@ -23,7 +24,7 @@ public class HiddenCodeRangeRepository {
     }
 
     /** In the transaction of the approval. */
-    public void add(String ref, int first, int last) {
+    public void add(BatchRef ref, int first, int last) {
         Sql.of(
                         "INSERT INTO hidden_code_range (ref, first_index, last_index) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE ref = ref",
                         ref,
@@ -32,7 +33,7 @@ public class HiddenCodeRangeRepository {
                 .execute(session);
     }
 
-    public boolean include(String ref, int index) {
+    public boolean include(BatchRef ref, int index) {
         Sql ranges = Sql.of("SELECT first_index, last_index FROM hidden_code_range WHERE ref = ?", ref);
         return cache
                 .get(

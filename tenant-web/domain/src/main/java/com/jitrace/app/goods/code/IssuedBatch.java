@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 
 /**
@@ -8,7 +10,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
  *
  * @param batchCount codes in the batch
  */
-public record IssuedBatch(String ref, OrganisationId brand, String productId, Gtin gtin, int batchCount) {
+public record IssuedBatch(BatchRef ref, OrganisationId brand, ProductId productId, Gtin gtin, int batchCount) {
     public IssuedItem item(Code code, int index) {
         return new IssuedItem(code, brand, productId, gtin, index, batchCount);
     }

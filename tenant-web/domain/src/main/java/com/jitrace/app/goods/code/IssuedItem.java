@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 
 /**
@@ -10,8 +12,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
  * @param index the item's index in the batch
  * @param batchCount codes in the batch
  */
-public record IssuedItem(Code code, OrganisationId brand, String productId, Gtin gtin, int index, int batchCount) {
-    public String ref() {
+public record IssuedItem(Code code, OrganisationId brand, ProductId productId, Gtin gtin, int index, int batchCount) {
+    public BatchRef ref() {
         return code.ref();
     }
 

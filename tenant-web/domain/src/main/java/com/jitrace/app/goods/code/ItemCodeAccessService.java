@@ -2,6 +2,8 @@ package com.jitrace.app.goods.code;
 
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.credential.SecretText;
@@ -175,11 +177,11 @@ public class ItemCodeAccessService {
     }
 
     /** Empty when the chain has no such batch of a brand on this platform. */
-    public Optional<IssuedBatch> findBatch(String ref) {
+    public Optional<IssuedBatch> findBatch(BatchRef ref) {
         return batch(ref).map(BatchCache.Batch::facts);
     }
 
-    private Optional<BatchCache.Batch> batch(String ref) {
+    private Optional<BatchCache.Batch> batch(BatchRef ref) {
         return codeBatchIssuerRepository.owner(ref).flatMap(brand -> batchCache.read(brand, ref));
     }
 
@@ -188,7 +190,7 @@ public class ItemCodeAccessService {
      *
      * @param count how many codes the reader gets
      */
-    public Optional<RevealedCodes> open(OrganisationId reader, CodePurpose purpose, String ref, long count) {
+    public Optional<RevealedCodes> open(OrganisationId reader, CodePurpose purpose, BatchRef ref, long count) {
         return batch(ref).flatMap(batch -> {
             OrganisationId brand = batch.facts().brand();
             if (!brand.equals(reader)) {
@@ -206,7 +208,7 @@ public class ItemCodeAccessService {
     }
 
     /** Whether a partner may at present read the codes of another's batch in its events. Call it outside transactions. */
-    public boolean allowsPartnerEvents(OrganisationId partner, String ref) {
+    public boolean allowsPartnerEvents(OrganisationId partner, BatchRef ref) {
         return findBatch(ref)
                 .flatMap(batch -> organisationDirectory
                         .findParty(partner, batch.brand(), PartyScope.NOT_DECLINED)
@@ -216,7 +218,7 @@ public class ItemCodeAccessService {
     }
 
     /** One of the brand's own items, for {@link CodePurpose#SINGLE_ITEM}. */
-    public Optional<IssuedItem> item(OrganisationId brand, String ref, int index) {
+    public Optional<IssuedItem> item(OrganisationId brand, BatchRef ref, int index) {
         return open(brand, CodePurpose.SINGLE_ITEM, ref, 1)
                 .filter(codes -> index >= 0 && index < codes.batch().batchCount())
                 .map(codes -> codes.item(index));
@@ -229,7 +231,7 @@ public class ItemCodeAccessService {
     }
 
     /** A batch of the reader's own, in a transaction on its database; throws for any other. */
-    public RevealedCodes openOwn(OrganisationId brand, CodePurpose purpose, String ref, long count) {
+    public RevealedCodes openOwn(OrganisationId brand, CodePurpose purpose, BatchRef ref, long count) {
         BatchCache.Batch batch = batchCache
                 .of(brand, ref)
                 .orElseThrow(() -> new IllegalArgumentException(brand + " has not issued the batch " + ref));
@@ -243,7 +245,7 @@ public class ItemCodeAccessService {
     }
 
     /** The codes of supplied items, whose maker has consented. Each read is in its log, under the customer's name. Call it outside transactions. */
-    public RevealedCodes openForCustomer(OrganisationId customer, String ref, long count) {
+    public RevealedCodes openForCustomer(OrganisationId customer, BatchRef ref, long count) {
         BatchCache.Batch batch = batch(ref).orElseThrow();
         String name = organisationDirectory.find(customer).orElseThrow().name();
         CodePurpose purpose = CodePurpose.SUPPLIED_ITEMS;
@@ -256,7 +258,7 @@ public class ItemCodeAccessService {
 
     /** The same as {@link #open} for a partner with this name, in a transaction on its brand's database. */
     public Optional<RevealedCodes> openForPartner(
-            Party partner, String name, CodePurpose purpose, String ref, long count) {
+            Party partner, String name, CodePurpose purpose, BatchRef ref, long count) {
         Optional<BatchCache.Batch> allowed =
                 batchCache.of(partner.tenant(), ref).filter(batch -> allows(partner.id(), purpose, batch.facts()));
         if (allowed.isPresent() && purpose == CodePurpose.DRAWN_LIST) {
@@ -264,16 +266,16 @@ public class ItemCodeAccessService {
             log.recordOfPartner(
                     name,
                     SecurityEvent.Kind.CODES_READ,
-                    subject(purpose, ref, addRead(partner.id(), purpose, ref, count)));
+                    subject(purpose, ref, addRead(partner.id().value(), purpose, ref, count)));
         } else if (allowed.isPresent() && purpose.isLogged()) {
-            countRead(partner.id(), purpose, ref, count)
+            countRead(partner.id().value(), purpose, ref, count)
                     .ifPresent(total ->
                             log.recordOfPartner(name, SecurityEvent.Kind.CODES_READ, subject(purpose, ref, total)));
         }
         return allowed.map(batch -> new RevealedCodes(batch, purpose));
     }
 
-    private boolean allows(String party, CodePurpose purpose, IssuedBatch batch) {
+    private boolean allows(PartyId party, CodePurpose purpose, IssuedBatch batch) {
         return switch (purpose) {
             case EVENTS ->
                 partnershipRepository.codeReaders().contains(party) && isAuthorised(party, HANDLING_ACTS, batch);
@@ -290,14 +292,14 @@ public class ItemCodeAccessService {
         };
     }
 
-    private boolean isAuthorised(String party, Set<String> anyOfActs, IssuedBatch batch) {
+    private boolean isAuthorised(PartyId party, Set<String> anyOfActs, IssuedBatch batch) {
         return readModelQueries.authorisationsOf(party).stream()
                 .filter(auth -> auth.covers(batch.productId()))
                 .anyMatch(auth -> anyOfActs.stream().anyMatch(act -> auth.allows(act, unitOfWork.now())));
     }
 
     /** Returns the day's total if this read is the first, or has given it another digit. */
-    private Optional<Long> countRead(String reader, CodePurpose purpose, String ref, long count) {
+    private Optional<Long> countRead(String reader, CodePurpose purpose, BatchRef ref, long count) {
         long total = addRead(reader, purpose, ref, count);
         return total == count
                         || Long.toString(total).length()
@@ -307,7 +309,7 @@ public class ItemCodeAccessService {
     }
 
     /** Returns the day's total. */
-    private long addRead(String reader, CodePurpose purpose, String ref, long count) {
+    private long addRead(String reader, CodePurpose purpose, BatchRef ref, long count) {
         long day = Instant.ofEpochMilli(unitOfWork.now())
                 .truncatedTo(ChronoUnit.DAYS)
                 .toEpochMilli();
@@ -315,7 +317,7 @@ public class ItemCodeAccessService {
         return codeDownloadRepository.codesRead(day, reader, purpose, ref);
     }
 
-    private static String subject(CodePurpose purpose, String ref, long total) {
+    private static String subject(CodePurpose purpose, BatchRef ref, long total) {
         return total + " × " + ref + " (" + purpose + ")";
     }
 }

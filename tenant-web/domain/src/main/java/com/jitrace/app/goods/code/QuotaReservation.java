@@ -3,6 +3,9 @@ package com.jitrace.app.goods.code;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.Job;
 import com.jitrace.app.organisation.job.JobRequest;
@@ -68,8 +71,8 @@ public class QuotaReservation {
     }
 
     /** Codes of these batches, without orders that were given up or refused by the chain. */
-    public long held(java.util.Collection<String> refs) {
-        return refs.isEmpty() ? 0 : codeBatchRepository.held(refs);
+    public long held(java.util.Collection<BatchRef> refs) {
+        return refs.isEmpty() ? 0 : codeBatchRepository.held(Identifier.values(refs));
     }
 
     /**
@@ -77,18 +80,18 @@ public class QuotaReservation {
      *
      * @param who user of the brand in whose name the codes are issued
      */
-    public CodeOrderService.Order reserve(SignedInUser who, String ref, String productId, int count) {
+    public CodeOrderService.Order reserve(SignedInUser who, BatchRef ref, ProductId productId, int count) {
         return reserve(ref, productId, count, batch -> startIssue(who, batch));
     }
 
     /** Reserves the codes for a caller that sends the issue itself, by {@link CodeIssueJob}; its job may be "". */
     public CodeOrderService.Order reserveWithoutIssue(
-            SignedInUser who, String ref, String productId, int count, String job) {
+            SignedInUser who, BatchRef ref, ProductId productId, int count, String job) {
         return reserve(ref, productId, count, batch -> storeOrder(who, batch, job));
     }
 
     private CodeOrderService.Order reserve(
-            String ref, String productId, int count, Function<CodeBatch, CodeOrderService.Ordered> store) {
+            BatchRef ref, ProductId productId, int count, Function<CodeBatch, CodeOrderService.Ordered> store) {
         if (suspensionQueries.isInForce()) {
             return new CodeOrderService.NotOrdered(BrandSuspension.REFUSAL, "");
         }
@@ -119,7 +122,7 @@ public class QuotaReservation {
     }
 
     private CodeOrderService.Ordered startIssue(SignedInUser who, CodeBatch batch) {
-        String ref = batch.ref();
+        String ref = batch.ref().value();
         Job job = jobService.startFor(
                 who, new JobRequest(CodeIssueJob.KIND, ref, CanonicalJson.EMPTY.with("batch", ref), batch.count()));
         return storeOrder(who, batch, job.id());
@@ -127,7 +130,7 @@ public class QuotaReservation {
 
     /** Stores the order with the key of its batch. */
     private CodeOrderService.Ordered storeOrder(SignedInUser who, CodeBatch batch, String job) {
-        String ref = batch.ref();
+        BatchRef ref = batch.ref();
         byte[] wrapped = keyring.wrapBatchKey(
                 who.organisation(), ref, keyring.derived(who.organisation()).batchKey(ref));
         codeBatchRepository.insert(batch.ordered(job, wrapped, who.accountId(), clock.millis()));

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.spi.packfile.PackFile;
 import java.util.Set;
@@ -28,5 +29,5 @@ public interface AttachedFileFacts {
         Set<String> kinds(int index, String lotId);
     }
 
-    OfItems of(PackFile rules, String ref, IndexSpan items);
+    OfItems of(PackFile rules, BatchRef ref, IndexSpan items);
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.context;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -16,8 +18,9 @@ class BatchProductQueries {
         this.session = session;
     }
 
-    Optional<String> productOf(String ref) {
+    Optional<ProductId> productOf(BatchRef ref) {
         return Sql.of("SELECT product_id FROM code_batch WHERE ref = ?", ref).texts(session).stream()
+                .map(ProductId::new)
                 .findFirst();
     }
 }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.BrandPackSettings;
 import com.jitrace.app.extension.EnabledPackCache;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -47,7 +48,7 @@ public class MissingPackFinder {
     }
 
     /** @param spans ascending and disjoint */
-    public List<Waiting> among(String ref, List<IndexSpan> spans) {
+    public List<Waiting> among(BatchRef ref, List<IndexSpan> spans) {
         List<Waiting> found = new ArrayList<>();
         for (BrandPackSettings missing : enabledPackCache.of().missing()) {
             String prefix = missing.pack() + ".";
@@ -61,7 +62,7 @@ public class MissingPackFinder {
         return found;
     }
 
-    private List<IndexSpan> withSteps(String prefix, String ref, List<IndexSpan> spans) {
+    private List<IndexSpan> withSteps(String prefix, BatchRef ref, List<IndexSpan> spans) {
         if (!itemEventRepository.hasBusinessSteps(ref)) {
             return List.of();
         }

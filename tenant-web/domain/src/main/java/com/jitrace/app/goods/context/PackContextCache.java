@@ -7,6 +7,9 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -56,7 +59,7 @@ class PackContextCache {
     }
 
     /** Empty for a batch of another brand. */
-    Optional<Described> product(String ref) {
+    Optional<Described> product(BatchRef ref) {
         return cache.get(
                 PRODUCT,
                 List.of(ref),
@@ -78,11 +81,11 @@ class PackContextCache {
         return id.isEmpty() ? Optional.empty() : cache.get(LOT, List.of(id), () -> lotRepository.findProductionLot(id));
     }
 
-    Optional<ProductionLot> lot(String productId, String label) {
+    Optional<ProductionLot> lot(ProductId productId, String label) {
         return cache.get(LOT, List.of(productId, label), () -> lotRepository.find(productId, label));
     }
 
-    Set<String> markets(String party, long at) {
+    Set<String> markets(PartyId party, long at) {
         return readModelQueries.authorisationsOf(party).stream()
                 .filter(authorisation -> authorisation.lasts(at))
                 .flatMap(authorisation -> authorisation.regions().stream())
@@ -91,7 +94,7 @@ class PackContextCache {
                 .collect(Collectors.toSet());
     }
 
-    AttachedFileFacts.OfItems files(BrandOwnRulePack rules, String ref, IndexSpan items) {
+    AttachedFileFacts.OfItems files(BrandOwnRulePack rules, BatchRef ref, IndexSpan items) {
         return rules.uses(Fact.Scope.FILE) ? fileFacts.of(rules.file(), ref, items) : AttachedFileFacts.NONE;
     }
 

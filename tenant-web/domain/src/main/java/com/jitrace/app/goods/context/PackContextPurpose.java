@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
+import com.jitrace.app.identifier.PartyId;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 public record PackContextPurpose(
         Purpose purpose,
-        String brandParty,
+        PartyId brandParty,
         String brandName,
         Instant now,
         String region,
@@ -29,11 +30,11 @@ public record PackContextPurpose(
     }
 
     public PackContextPurpose(
-            Purpose purpose, String brandParty, String brandName, Instant now, String region, String releaseLot) {
+            Purpose purpose, PartyId brandParty, String brandName, Instant now, String region, String releaseLot) {
         this(purpose, brandParty, brandName, now, region, releaseLot, Optional.empty());
     }
 
-    public static PackContextPurpose of(Purpose purpose, String brandParty, Instant now) {
+    public static PackContextPurpose of(Purpose purpose, PartyId brandParty, Instant now) {
         return new PackContextPurpose(purpose, brandParty, "", now, "", "");
     }
 

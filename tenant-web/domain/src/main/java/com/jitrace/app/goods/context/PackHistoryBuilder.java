@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.PackDescription;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.CommitmentOpening;
@@ -21,7 +22,7 @@ final class PackHistoryBuilder {
 
     private final PackContextPurpose query;
     private final Map<String, CommitmentOpening> openings = new HashMap<>();
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<PartyId, String> names = new HashMap<>();
     private final Map<List<Object>, ProcessStep> made = new HashMap<>();
 
     PackHistoryBuilder(
@@ -83,7 +84,7 @@ final class PackHistoryBuilder {
         };
     }
 
-    private ProcessStep.Party party(String id) {
-        return new ProcessStep.Party(id, names.getOrDefault(id, ""), id.equals(query.brandParty()));
+    private ProcessStep.Party party(PartyId id) {
+        return new ProcessStep.Party(id.value(), names.getOrDefault(id, ""), id.equals(query.brandParty()));
     }
 }

@@ -11,6 +11,9 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
@@ -91,18 +94,18 @@ public class PackItemContextFactory {
     }
 
     /** The countries in a party's authorisations. */
-    public Set<String> markets(String party, Instant at) {
+    public Set<String> markets(PartyId party, Instant at) {
         return party.isEmpty() ? Set.of() : packContextCache.markets(party, at.toEpochMilli());
     }
 
     /** @param spans ascending and disjoint */
-    public List<SimilarItemGroup> of(PackContextPurpose query, String ref, List<IndexSpan> spans) {
+    public List<SimilarItemGroup> of(PackContextPurpose query, BatchRef ref, List<IndexSpan> spans) {
         return of(query, ref, spans, List.of());
     }
 
     /** @param retaining further packs, each of which gets only the items that have one of its steps; see {@link BrandPacks#retaining} */
     public List<SimilarItemGroup> of(
-            PackContextPurpose query, String ref, List<IndexSpan> spans, List<EnabledPack> retaining) {
+            PackContextPurpose query, BatchRef ref, List<IndexSpan> spans, List<EnabledPack> retaining) {
         return batch(
                         query,
                         ref,
@@ -113,7 +116,7 @@ public class PackItemContextFactory {
     }
 
     /** Whether {@link #of} may give any item of the batch to a pack. */
-    public boolean concerns(PackContextPurpose query, String ref, List<EnabledPack> retaining) {
+    public boolean concerns(PackContextPurpose query, BatchRef ref, List<EnabledPack> retaining) {
         return batch(query, ref, new IndexSpan(0, 0), retaining).isPresent();
     }
 
@@ -129,7 +132,7 @@ public class PackItemContextFactory {
             Function<ItemJourneyStep, PackContextPurpose> queries, List<ItemJourneyStep> steps) {
         Map<ItemJourneyStep.Id, List<SimilarItemGroup>> groups = new HashMap<>();
         Map<ItemJourneyStep.Id, OfBatch> batches = new HashMap<>();
-        Map<String, List<ItemJourneyStep>> single = new HashMap<>();
+        Map<BatchRef, List<ItemJourneyStep>> single = new HashMap<>();
         for (ItemJourneyStep step : steps) {
             if (step.first() < step.last()) {
                 groups.put(step.id(), after(queries.apply(step), step));
@@ -179,7 +182,7 @@ public class PackItemContextFactory {
     }
 
     /** A product without any item. */
-    public List<PackItemView> ofProduct(String productId, String gtin, ProductData sheet, Instant now) {
+    public List<PackItemView> ofProduct(ProductId productId, String gtin, ProductData sheet, Instant now) {
         return enabledPackCache.of().enabledFor(sheet.attributes()).stream()
                 .map(enabled -> new PackItemView(
                         enabled,
@@ -197,7 +200,7 @@ public class PackItemContextFactory {
     }
 
     /** All attributes of a product's lot, by {@code pack.attribute}. */
-    public Map<String, String> lotValues(String productId, String label) {
+    public Map<String, String> lotValues(ProductId productId, String label) {
         return packContextCache
                 .lot(productId, label)
                 .map(ProductionLot::attributes)
@@ -227,13 +230,14 @@ public class PackItemContextFactory {
                 gtin, sheet.name(), enabled.pack().productFields().values(sheet.attributes()));
     }
 
-    private Map<String, String> passport(EnabledPack enabled, String productId, Optional<String> lot) {
+    private Map<String, String> passport(EnabledPack enabled, ProductId productId, Optional<String> lot) {
         Map<String, String> values = new HashMap<>();
         passports.forEach(source -> values.putAll(source.common(enabled.pack().id(), productId, lot)));
         return values;
     }
 
-    private Optional<OfBatch> batch(PackContextPurpose query, String ref, IndexSpan all, List<EnabledPack> retaining) {
+    private Optional<OfBatch> batch(
+            PackContextPurpose query, BatchRef ref, IndexSpan all, List<EnabledPack> retaining) {
         BrandPacks brand = enabledPackCache.of();
         return brand.enabled().isEmpty() && query.own().isEmpty() && retaining.isEmpty()
                 ? Optional.empty()
@@ -249,7 +253,7 @@ public class PackItemContextFactory {
     }
 
     private List<EnabledPack> joined(
-            PackContextPurpose query, String ref, List<EnabledPack> concerned, List<EnabledPack> retaining) {
+            PackContextPurpose query, BatchRef ref, List<EnabledPack> concerned, List<EnabledPack> retaining) {
         Set<String> ids = concerned.stream().map(one -> one.pack().id()).collect(Collectors.toSet());
         List<EnabledPack> further =
                 retaining.stream().filter(one -> !ids.contains(one.pack().id())).toList();
@@ -280,7 +284,7 @@ public class PackItemContextFactory {
     private final class OfBatch {
 
         private final PackContextPurpose query;
-        private final String ref;
+        private final BatchRef ref;
         private final PackContextCache.Described described;
         private final List<EnabledPack> enabled;
         private final AttachedFileFacts.OfItems files;
@@ -288,7 +292,7 @@ public class PackItemContextFactory {
 
         OfBatch(
                 PackContextPurpose query,
-                String ref,
+                BatchRef ref,
                 IndexSpan all,
                 PackContextCache.Described described,
                 List<EnabledPack> enabled) {
@@ -316,7 +320,7 @@ public class PackItemContextFactory {
                             packContextCache.recalls().stream()
                                     .map(CertifiedRecall::target)
                                     .filter(target -> target.scope().equals("items")
-                                            && target.target().equals(ref))
+                                            && target.target().equals(ref.value()))
                                     .flatMap(target -> Stream.of(target.first(), target.last() + 1)))
                     .flatMap(indices -> indices)
                     .collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.context;
 
 import com.jitrace.app.extension.BrandOwnRulePack;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
@@ -71,7 +72,7 @@ public class RecordedStepReader {
         this.journeyGrouper = journeyGrouper;
     }
 
-    public RecordedSteps read(String ref, int index) {
+    public RecordedSteps read(BatchRef ref, int index) {
         JourneyGrouper.SharedJourney journey = journeyGrouper
                 .of(ref, List.of(new IndexSpan(index, index)), Set.of())
                 .getFirst();

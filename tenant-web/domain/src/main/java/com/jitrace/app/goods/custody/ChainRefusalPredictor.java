@@ -6,6 +6,7 @@ import com.jitrace.app.goods.expected.PendingGoodsState.UnitState;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
@@ -35,14 +36,14 @@ public final class ChainRefusalPredictor {
     private static final Optional<Found> NOTHING = Optional.empty();
 
     private final PendingGoodsState goods;
-    private final String author;
+    private final PartyId author;
     private final boolean own;
 
     /**
      * @param author the party that signs
      * @param own whether it is the brand of the goods
      */
-    public ChainRefusalPredictor(PendingGoodsState goods, String author, boolean own) {
+    public ChainRefusalPredictor(PendingGoodsState goods, PartyId author, boolean own) {
         this.goods = goods;
         this.author = author;
         this.own = own;
@@ -59,7 +60,7 @@ public final class ChainRefusalPredictor {
      * @param silent whether a partner records nothing
      * @param addressee to whom they are handed on, or ""
      */
-    public List<MovementObstacle> itemsOfPartner(List<BatchItems> items, Predicate<String> silent, String addressee) {
+    public List<MovementObstacle> itemsOfPartner(List<BatchItems> items, Predicate<PartyId> silent, PartyId addressee) {
         return items(items, state -> switch (state.status()) {
             case "" -> Found.of(MovementRefusalReason.NOT_WITH_PARTNER);
             case ItemState.RELEASED, PendingGoodsState.UNSURE ->
@@ -69,20 +70,20 @@ public final class ChainRefusalPredictor {
     }
 
     /** The same for a whole unit. */
-    public Optional<MovementObstacle> unitOfPartner(String id, Predicate<String> silent, String addressee) {
+    public Optional<MovementObstacle> unitOfPartner(String id, Predicate<PartyId> silent, PartyId addressee) {
         return goods.topmost(id)
                 .flatMap(unit -> withPartner(unit.custody(), silent, addressee))
                 .map(found -> MovementObstacle.of(found.why(), ItemRangeOrUnit.unit(id), found.other()));
     }
 
-    private Optional<Found> withPartner(ItemState.Custody custody, Predicate<String> silent, String addressee) {
-        String partner = custody.holder();
+    private Optional<Found> withPartner(ItemState.Custody custody, Predicate<PartyId> silent, PartyId addressee) {
+        PartyId partner = custody.holder();
         if (partner.equals(author) || partner.isEmpty()) {
             return Found.of(MovementRefusalReason.NOT_WITH_PARTNER);
         } else if (!silent.test(partner)) {
-            return Found.of(MovementRefusalReason.PARTNER_RECORDS, partner);
+            return Found.of(MovementRefusalReason.PARTNER_RECORDS, partner.value());
         }
-        return partner.equals(addressee) ? Found.of(MovementRefusalReason.WITH_ADDRESSEE, partner) : NOTHING;
+        return partner.equals(addressee) ? Found.of(MovementRefusalReason.WITH_ADDRESSEE, partner.value()) : NOTHING;
     }
 
     private List<MovementObstacle> items(List<BatchItems> items, Function<ItemState, Optional<Found>> obstacle) {
@@ -228,7 +229,9 @@ public final class ChainRefusalPredictor {
         } else if (!custody.custodian().equals(author)) {
             return Found.of(MovementRefusalReason.NOT_HELD);
         }
-        return custody.addressee().isEmpty() ? NOTHING : Found.of(MovementRefusalReason.UNDER_WAY, custody.addressee());
+        return custody.addressee().isEmpty()
+                ? NOTHING
+                : Found.of(MovementRefusalReason.UNDER_WAY, custody.addressee().value());
     }
 
     private static Optional<Found> loose(ItemState state) {

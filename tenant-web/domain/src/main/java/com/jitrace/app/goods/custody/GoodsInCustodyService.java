@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -37,7 +39,7 @@ public class GoodsInCustodyService {
      * @param unit the unit that directly contains them, or ""
      * @param sscc the number on that unit's label, or ""
      */
-    public record Lot(String ref, int first, int last, String status, String place, String unit, String sscc) {
+    public record Lot(BatchRef ref, int first, int last, String status, String place, String unit, String sscc) {
         public int count() {
             return new IndexSpan(first, last).count();
         }
@@ -50,7 +52,7 @@ public class GoodsInCustodyService {
      * @param since when the shipment was certified, milliseconds since 1970, UTC; 0 = unknown
      * @param late whether it takes longer than its {@link TransitTime} allows
      */
-    public record UnderWay(Lot lot, String to, long since, boolean late) {}
+    public record UnderWay(Lot lot, PartyId to, long since, boolean late) {}
 
     /** @param number on its label, or its id */
     public record CaseOnPallet(String id, String number, int items) {}
@@ -99,7 +101,7 @@ public class GoodsInCustodyService {
     /** Goods that this organisation holds, sorted by place. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> stock(int offset) {
-        List<String> own = parties();
+        List<PartyId> own = parties();
         return unitOfWork.inTransaction(
                 () -> readModelQueries.held(own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX).stream()
                         .map(row -> lot(row))
@@ -112,7 +114,7 @@ public class GoodsInCustodyService {
     /** Goods that others sent to this organisation. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<Lot> incoming(int offset) {
-        List<String> own = parties();
+        List<PartyId> own = parties();
         return unitOfWork.inTransaction(
                 () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX).stream()
                         .map(row -> lot(row))
@@ -122,7 +124,7 @@ public class GoodsInCustodyService {
     /** Goods that this organisation sent and that were not received yet. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public List<UnderWay> underWay(int offset) {
-        List<String> own = parties();
+        List<PartyId> own = parties();
         return unitOfWork.inTransaction(
                 () -> readModelQueries.held(own, ReadModelQueries.Side.SENT, offset, ROWS_MAX).stream()
                         .map(row -> underWay(row))
@@ -144,7 +146,7 @@ public class GoodsInCustodyService {
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.AUDITOR})
     public Optional<UnitView> unit(String named) {
-        HashSet<String> own = new HashSet<>(parties());
+        HashSet<PartyId> own = new HashSet<>(parties());
         return unitOfWork.inTransaction(() -> unitLabelRepository
                 .unit(named)
                 .flatMap(id -> unitRepository.find(id))
@@ -197,7 +199,7 @@ public class GoodsInCustodyService {
         return unitOfWork.user().organisation();
     }
 
-    private List<String> parties() {
+    private List<PartyId> parties() {
         return organisationDirectory.partyIds(self());
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -36,8 +38,8 @@ public class RecalledGoodsService {
      */
     public record Recalled(
             OrganisationId brand,
-            String productId,
-            String ref,
+            ProductId productId,
+            BatchRef ref,
             IndexSpan items,
             RecalledItemFinder.Words words,
             int inHand) {
@@ -116,7 +118,7 @@ public class RecalledGoodsService {
         IndexSpan span = new IndexSpan(
                 items.ranges().ranges().get(0).first(), items.ranges().last());
         return accessCheckedCodeResolver
-                .findBatch(self, items.batch())
+                .findBatch(self, new BatchRef(items.batch()))
                 .map(batch -> new RecalledItemFinder.Hull(batch.ref(), batch.productId(), span));
     }
 
@@ -127,7 +129,7 @@ public class RecalledGoodsService {
     private List<Recalled> held(Party party, List<RecalledItemFinder.Found> flagged) {
         List<Recalled> all = new ArrayList<>();
         for (RecalledItemFinder.Found flag : flagged) {
-            String ref = flag.hull().ref();
+            BatchRef ref = flag.hull().ref();
             for (ItemStateRun run :
                     readModelQueries.runs(ref, flag.span().first(), flag.span().last())) {
                 ItemState state = run.state();

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.custody;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -19,7 +21,7 @@ public class RecalledItemFinder {
     public record Words(String reason, String remedy) {}
 
     /** The range from the first to the last of the relevant items of a batch. */
-    public record Hull(String ref, String product, IndexSpan span) {}
+    public record Hull(BatchRef ref, ProductId product, IndexSpan span) {}
 
     /** Recalled items within a hull. */
     public record Found(Hull hull, IndexSpan span, Words words) {
@@ -93,9 +95,11 @@ public class RecalledItemFinder {
     /** The items of the hull's batch that a recall covers. */
     private List<IndexSpan> spans(CertifiedRecall.Target target, Hull hull) {
         return switch (target.scope()) {
-            case "product" -> target.target().equals(hull.product()) ? List.of(hull.span()) : List.of();
+            case "product" -> target.target().equals(hull.product().value()) ? List.of(hull.span()) : List.of();
             case "batch", "items" ->
-                target.target().equals(hull.ref()) ? List.of(new IndexSpan(target.first(), target.last())) : List.of();
+                target.target().equals(hull.ref().value())
+                        ? List.of(new IndexSpan(target.first(), target.last()))
+                        : List.of();
             case "lot" -> spans(readModelQueries.madeIn(target.target()), hull);
             default -> spans(unitRepository.contents(target.target()), hull);
         };

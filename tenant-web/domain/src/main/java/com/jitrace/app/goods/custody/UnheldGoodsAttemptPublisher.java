@@ -69,7 +69,8 @@ public class UnheldGoodsAttemptPublisher {
                 place,
                 items.stretches().stream()
                         .limit(NAMED_GOODS_MAX)
-                        .map(some -> new UnheldGoodsAttemptEvent.Items(some.ref(), some.first(), some.last()))
+                        .map(some ->
+                                new UnheldGoodsAttemptEvent.Items(some.ref().value(), some.first(), some.last()))
                         .toList(),
                 unknown.stream()
                         .flatMap(text -> Sscc.read(text).stream())

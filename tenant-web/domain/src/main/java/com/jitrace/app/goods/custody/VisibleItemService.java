@@ -2,6 +2,7 @@ package com.jitrace.app.goods.custody;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -61,11 +62,11 @@ public class VisibleItemService {
 
     /** The item with this index in a batch, counted from 0. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR})
-    public Optional<VisibleItem> find(String ref, int index) {
+    public Optional<VisibleItem> find(BatchRef ref, int index) {
         return known(ref, index);
     }
 
-    private Optional<VisibleItem> known(String ref, int index) {
+    private Optional<VisibleItem> known(BatchRef ref, int index) {
         OrganisationId self = user.required().organisation();
         return codeLookup
                 .findBatch(ref)

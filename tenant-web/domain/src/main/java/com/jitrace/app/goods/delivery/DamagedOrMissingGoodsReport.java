@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -23,7 +25,7 @@ class DamagedOrMissingGoodsReport {
      *
      * @param held for missing pieces: whether the receiver has them according to the record, because it received the unit that should contain them
      */
-    record Subject(Kind kind, String sender, String receiver, ItemNumberRange pieces, boolean held) {
+    record Subject(Kind kind, PartyId sender, PartyId receiver, ItemNumberRange pieces, boolean held) {
         /** Both as one, if the next says the same of the pieces that follow. */
         Optional<Subject> and(Subject next) {
             boolean goesOn = kind == next.kind
@@ -71,9 +73,9 @@ class DamagedOrMissingGoodsReport {
     DamagedOrMissingGoodsReport(String id, Subject subject, long outboxId, long now) {
         this.id = id;
         this.kind = subject.kind().name();
-        this.sender = subject.sender();
-        this.receiver = subject.receiver();
-        this.ref = subject.pieces().ref();
+        this.sender = subject.sender().value();
+        this.receiver = subject.receiver().value();
+        this.ref = subject.pieces().ref().value();
         this.firstIndex = subject.pieces().first();
         this.lastIndex = subject.pieces().last();
         this.held = subject.held();
@@ -106,12 +108,17 @@ class DamagedOrMissingGoodsReport {
     }
 
     Subject subject() {
-        return new Subject(Kind.valueOf(kind), sender, receiver, new ItemNumberRange(ref, firstIndex, lastIndex), held);
+        return new Subject(
+                Kind.valueOf(kind),
+                new PartyId(sender),
+                new PartyId(receiver),
+                new ItemNumberRange(new BatchRef(ref), firstIndex, lastIndex),
+                held);
     }
 
     /** Party id of the other side. */
-    String partner() {
-        return byUs ? receiver : sender;
+    PartyId partner() {
+        return new PartyId(byUs ? receiver : sender);
     }
 
     boolean isAskedBack() {

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.outbox.OutboxMessage;
@@ -156,13 +157,13 @@ class DamagedOrMissingPieceTracker {
         return all;
     }
 
-    private boolean hasEnded(String partner) {
+    private boolean hasEnded(PartyId partner) {
         return readModelQueries.authorisations().stream()
                 .noneMatch(auth -> auth.toParty().equals(partner) && auth.lasts(clock.millis()));
     }
 
     private boolean mayWriteOff(DamagedOrMissingGoodsReport report) {
-        String self =
+        PartyId self =
                 report.isByUs() ? report.subject().sender() : report.subject().receiver();
         String act = DeliveryDiscrepancyDecision.writeOffAct(report.subject()).written();
         return readModelQueries.authorisations().stream()

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.IndexSpan;
 import java.io.Serializable;
 import java.util.Set;
@@ -23,8 +25,8 @@ public record DamagedOrMissingPieces(
         String report,
         String kind,
         boolean byUs,
-        String partner,
-        String ref,
+        PartyId partner,
+        BatchRef ref,
         int first,
         int last,
         String unit,

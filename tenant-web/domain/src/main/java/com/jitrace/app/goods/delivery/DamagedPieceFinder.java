@@ -5,6 +5,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -26,7 +27,7 @@ class DamagedPieceFinder {
         ItemSet wanted = shares.stream()
                 .flatMap(share -> share.items().stream())
                 .map(items -> ItemSet.of(items.ranges().ranges().stream()
-                        .map(range -> new ItemNumberRange(items.batch(), range.first(), range.last()))
+                        .map(range -> new ItemNumberRange(new BatchRef(items.batch()), range.first(), range.last()))
                         .toList()))
                 .reduce(ItemSet.NONE, ItemSet::or);
         return deliveryReportRepository.reported(DamagedOrMissingGoodsReport.Kind.DAMAGED, wanted).stretches().stream()

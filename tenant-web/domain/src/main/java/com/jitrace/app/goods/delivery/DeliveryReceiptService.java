@@ -5,6 +5,8 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -121,7 +123,7 @@ public class DeliveryReceiptService {
             List<DeliveryComparison.Scan> broken,
             Optional<Despatch> despatch) {
         ItemSet scanned = all(sound).or(all(broken));
-        Set<String> refs = despatch.isPresent() ? Set.of() : scanned.refs();
+        Set<BatchRef> refs = despatch.isPresent() ? Set.of() : scanned.refs();
         ItemSet expected = ItemSet.of(coming.stream()
                 .map(DeliveryReceiptPlan.Coming::pieces)
                 .filter(one -> refs.isEmpty() || refs.contains(one.ref()))
@@ -184,7 +186,7 @@ public class DeliveryReceiptService {
         if (!refusals.isEmpty()) {
             return new NotReceived(refusals);
         }
-        Set<String> own = deliveryReportWriter.own(self);
+        Set<PartyId> own = deliveryReportWriter.own(self);
         return databases.inTransaction(self, () -> {
             DeliveryReportWriter.Subjects subjects = deliveryReportWriter.subjects(own, said);
             Receipt receipt = subjects.refusals().isEmpty()

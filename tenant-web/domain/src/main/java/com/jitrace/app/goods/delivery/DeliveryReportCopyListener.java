@@ -72,7 +72,10 @@ class DeliveryReportCopyListener implements DomainEventListener {
         ItemNumberRange pieces = subject.pieces();
         boolean sent = !report.isByUs()
                 && !readModelQueries
-                        .handled(pieces.ref(), pieces.span(), Set.of(subject.sender()))
+                        .handled(
+                                pieces.ref(),
+                                pieces.span(),
+                                Set.of(subject.sender().value()))
                         .isEmpty();
         if (sent) {
             DamagedOrMissingGoodsReport copy = report.forSender();
@@ -81,8 +84,8 @@ class DeliveryReportCopyListener implements DomainEventListener {
             eventPublisher.publish(new DeliveryReportReceivedEvent(
                     report.id(),
                     subject.kind().name(),
-                    subject.receiver(),
-                    pieces.ref(),
+                    subject.receiver().value(),
+                    pieces.ref().value(),
                     pieces.first(),
                     pieces.last()));
         }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.Identifier;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -77,7 +78,7 @@ class DeliveryReportRepository {
                                                 + " and d.ref in (:refs)",
                                         DamagedOrMissingGoodsReport.class)
                                 .setParameter("kind", kind.name())
-                                .setParameterList("refs", among.refs())
+                                .setParameterList("refs", Identifier.values(among.refs()))
                                 .list()
                                 .stream()
                                 .map(row -> row.subject().pieces())

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.delivery;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -53,11 +54,11 @@ class DeliveryReportWriter {
     }
 
     /** The parties as which this organisation receives goods. */
-    Set<String> own(OrganisationId self) {
+    Set<PartyId> own(OrganisationId self) {
         return Set.copyOf(organisationDirectory.partyIds(self));
     }
 
-    Subjects subjects(Set<String> own, Said said) {
+    Subjects subjects(Set<PartyId> own, Said said) {
         List<DamagedOrMissingGoodsReport.Subject> all = new ArrayList<>();
         List<MovementRefusal> refusals = new ArrayList<>();
 
@@ -75,7 +76,7 @@ class DeliveryReportWriter {
     private record Group(DamagedOrMissingGoodsReport.Kind kind, ItemSet pieces, boolean held) {}
 
     private void add(
-            Set<String> own,
+            Set<PartyId> own,
             Group group,
             List<DamagedOrMissingGoodsReport.Subject> all,
             List<MovementRefusal> refusals) {
@@ -88,7 +89,7 @@ class DeliveryReportWriter {
                     .mapToInt(shipment -> shipment.pieces().count())
                     .sum();
             if (sent < stretch.count()) {
-                refusals.add(new MovementRefusal(stretch.ref(), "delivery.not-sent"));
+                refusals.add(new MovementRefusal(stretch.ref().value(), "delivery.not-sent"));
             }
             shipments.stream()
                     .sorted(Comparator.comparingInt(
@@ -112,7 +113,7 @@ class DeliveryReportWriter {
     }
 
     /** Whether this organisation holds every piece or is its addressee. */
-    private boolean isOurs(Set<String> own, ItemNumberRange stretch) {
+    private boolean isOurs(Set<PartyId> own, ItemNumberRange stretch) {
         IndexSpan span = stretch.span();
         return ItemStateRun.within(
                         readModelQueries.runs(stretch.ref(), span.first(), span.last()), span.first(), span.last())
@@ -121,13 +122,13 @@ class DeliveryReportWriter {
                 .allMatch(state -> own.contains(state.addressee()) || isInHand(own, state));
     }
 
-    private static boolean isInHand(Set<String> own, ItemState state) {
+    private static boolean isInHand(Set<PartyId> own, ItemState state) {
         return own.contains(state.custodian())
                 && state.addressee().isEmpty()
                 && state.status().equals(ItemState.RELEASED);
     }
 
-    private ItemSet inHand(Set<String> own, ItemSet pieces) {
+    private ItemSet inHand(Set<PartyId> own, ItemSet pieces) {
         return ItemSet.of(pieces.stretches().stream()
                         .flatMap(one -> readModelQueries.runs(one.ref(), one.first(), one.last()).stream()
                                 .filter(run -> isInHand(own, run.state()))

@@ -6,6 +6,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -52,7 +54,7 @@ class DeliveryScanResolver {
         List<String> there = typed.stream().filter(text -> !text.isBlank()).toList();
         Map<String, Code> codes = accessCheckedCodeResolver.read(self, there);
         Map<Code, IssuedItem> located = accessCheckedCodeResolver.locate(self, codes.values());
-        Set<String> own = Set.copyOf(organisationDirectory.partyIds(self));
+        Set<PartyId> own = Set.copyOf(organisationDirectory.partyIds(self));
         return there.stream()
                 .map(text -> {
                     Code code = codes.get(text);
@@ -68,7 +70,7 @@ class DeliveryScanResolver {
         return STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT)).matches();
     }
 
-    private ItemSet named(OrganisationId self, String text, Set<String> own) {
+    private ItemSet named(OrganisationId self, String text, Set<PartyId> own) {
         Matcher stretch = STRETCH.matcher(text.trim().toUpperCase(java.util.Locale.ROOT));
         return stretch.matches() ? stretch(self, stretch) : databases.inTransaction(self, () -> unit(text, own));
     }
@@ -76,13 +78,13 @@ class DeliveryScanResolver {
     private ItemSet stretch(OrganisationId self, Matcher named) {
         int first = Integer.parseInt(named.group(2));
         int last = named.group(3) == null ? first : Integer.parseInt(named.group(3));
-        Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, named.group(1));
+        Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, new BatchRef(named.group(1)));
         return batch.isEmpty() || last < first || last >= batch.get().batchCount()
                 ? ItemSet.NONE
-                : ItemSet.of(named.group(1), first, last);
+                : ItemSet.of(new BatchRef(named.group(1)), first, last);
     }
 
-    private ItemSet unit(String text, Set<String> own) {
+    private ItemSet unit(String text, Set<PartyId> own) {
         return unitLabelRepository
                 .unit(text)
                 .flatMap(id -> unitRepository.find(id))

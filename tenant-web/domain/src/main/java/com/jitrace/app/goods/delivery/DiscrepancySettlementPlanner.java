@@ -117,7 +117,7 @@ class DiscrepancySettlementPlanner {
             Parcel parcel,
             DamagedOrMissingGoodsReport report,
             DeliveryDiscrepancyDecision decision) {
-        String sender = report.subject().sender();
+        String sender = report.subject().sender().value();
         if (decision == DeliveryDiscrepancyDecision.WRITE_OFF) {
             boolean missing = report.subject().kind() == DamagedOrMissingGoodsReport.Kind.MISSING;
             return always(

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.despatch.Despatch;
 import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -74,7 +75,7 @@ class IncomingPieceFinder {
     }
 
     List<DeliveryReceiptPlan.Coming> of(OrganisationId self) {
-        List<String> own = organisationDirectory.partyIds(self);
+        List<PartyId> own = organisationDirectory.partyIds(self);
         return databases.inTransaction(
                 self,
                 () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, 0, Integer.MAX_VALUE).stream()

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemState;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -17,14 +19,14 @@ public class MissingGoodsQueries {
     }
 
     /** Whether an open report names the item, and the record does not show that it has turned up. */
-    public boolean contains(String ref, int index, ItemState state) {
+    public boolean contains(BatchRef ref, int index, ItemState state) {
         return state.status().equals(ItemState.RELEASED)
                 && session
                         .createQuery(
                                 "from DamagedOrMissingGoodsReport d where d.ref = :ref and d.firstIndex <= :index and d.lastIndex >= :index"
                                         + " and d.ended = '' and d.kind = 'MISSING'",
                                 DamagedOrMissingGoodsReport.class)
-                        .setParameter("ref", ref)
+                        .setParameter("ref", Sql.ascii(ref))
                         .setParameter("index", index)
                         .list()
                         .stream()

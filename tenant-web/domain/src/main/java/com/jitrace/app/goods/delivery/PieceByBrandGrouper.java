@@ -6,6 +6,8 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
@@ -47,8 +49,8 @@ class PieceByBrandGrouper {
     /** One share for each brand; pieces of brands for which this organisation does not work are left out. */
     List<SelectionBrandShare> of(OrganisationId self, ItemSet pieces) {
         Map<String, ItemSet> byBrand = new TreeMap<>();
-        Map<String, Set<String>> products = new TreeMap<>();
-        for (String ref : pieces.refs()) {
+        Map<String, Set<ProductId>> products = new TreeMap<>();
+        for (BatchRef ref : pieces.refs()) {
             Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, ref);
             batch.ifPresent(found -> {
                 String brand = found.brand().value();

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.delivery;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.Set;
 
@@ -42,7 +43,7 @@ public enum ReportedPieceState {
     }
 
     private static ReportedPieceState held(DamagedOrMissingGoodsReport.Subject subject, ItemState now) {
-        String addressee = now.addressee();
+        PartyId addressee = now.addressee();
         if (now.custodian().equals(subject.sender())) {
             return addressee.isEmpty() ? WITH_SENDER : addressee.equals(subject.receiver()) ? ON_THE_WAY : ELSEWHERE;
         } else if (!now.custodian().equals(subject.receiver())) {

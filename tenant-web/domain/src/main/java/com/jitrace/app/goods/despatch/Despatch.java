@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public record Despatch(
         String id,
         boolean byUs,
         String sender,
-        String receiver,
+        PartyId receiver,
         String number,
         List<String> orders,
         List<AdviceLine> lines,
@@ -52,7 +53,7 @@ public record Despatch(
     }
 
     public String partner() {
-        return byUs ? receiver : sender;
+        return byUs ? receiver.value() : sender;
     }
 
     public long items() {

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -39,7 +40,7 @@ public class DespatchAnnouncementService {
         this.despatchRecorder = despatchRecorder;
     }
 
-    public Outcome announce(String toParty, DespatchAdvice advice) {
+    public Outcome announce(PartyId toParty, DespatchAdvice advice) {
         List<MovementRefusal> refusals = advice.hasNumber()
                 ? DespatchRecorder.refusals(advice)
                 : List.of(new MovementRefusal("", "despatch.no-number"));
@@ -47,7 +48,7 @@ public class DespatchAnnouncementService {
             return new NotAnnounced(refusals);
         }
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.ACTIVE_OR_OFFERED).stream()
-                .filter(from -> toParty.matches("[0-9a-f]{32}")
+                .filter(from -> toParty.value().matches("[0-9a-f]{32}")
                         && partnerLookup.mayShip(from, toParty)
                         && partnerLookup.bothLast(from, toParty))
                 .findFirst()

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.despatch.DespatchLotComparison.LotAmount;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -87,8 +88,8 @@ class DespatchComparisonListener implements DomainEventListener {
                 .ifPresent(despatch -> {
                     // a listed receiver has no side, so only the advice is compared, as for a despatch to oneself
                     Party partner = organisationDirectory
-                            .partyById(despatch.partner())
-                            .or(() -> organisationDirectory.partyById(despatch.sender()))
+                            .partyById(new PartyId(despatch.partner()))
+                            .or(() -> organisationDirectory.partyById(new PartyId(despatch.sender())))
                             .orElseThrow();
                     if (despatch.byUs()) {
                         databases
@@ -129,7 +130,7 @@ class DespatchComparisonListener implements DomainEventListener {
     }
 
     private ReceiverSide receiverSide(OrganisationId receiver, Despatch despatch, SenderSide sent) {
-        List<String> parties = organisationDirectory.partyIds(receiver);
+        List<PartyId> parties = organisationDirectory.partyIds(receiver);
         return databases.inTransaction(receiver, () -> {
             DespatchEntity.Count count = despatchRepository
                     .lock(despatch.id())

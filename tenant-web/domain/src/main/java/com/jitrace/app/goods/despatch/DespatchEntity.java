@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
@@ -166,7 +168,7 @@ public class DespatchEntity {
                 id,
                 byUs,
                 sender,
-                receiver,
+                new PartyId(receiver),
                 requireNonNullElse(number, ""),
                 orders.lines().toList(),
                 List.of(JSON.fromJson(adviceLines, AdviceLine[].class)),
@@ -195,7 +197,8 @@ public class DespatchEntity {
     private static List<ItemNumberRange> stretches(String written) {
         return written.lines()
                 .map(line -> line.split("[/-]", 3))
-                .map(parts -> new ItemNumberRange(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2])))
+                .map(parts -> new ItemNumberRange(
+                        new BatchRef(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.HashSet;
@@ -22,7 +23,7 @@ record DespatchGoodsState(ItemSet shipped, ItemSet accounted) {
      * @param steps these and the later steps of their items; one that both sides know may come twice
      */
     static DespatchGoodsState of(Set<String> entries, List<ItemJourneyStep> steps, DespatchEntity.Count count) {
-        Set<String> senders = new HashSet<>();
+        Set<PartyId> senders = new HashSet<>();
         ItemSet shipped = ItemSet.NONE;
         ItemSet underWay = ItemSet.NONE;
         ItemSet accounted = ItemSet.NONE;

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.DespatchAdvice.AdviceLine;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 public class DespatchRecorder {
     /** @param key its organisation; its party, if it is only listed */
-    public record Receiver(String party, String key) {}
+    public record Receiver(PartyId party, String key) {}
 
     /** An advice between two parties. */
     public record Addressed(Party from, Receiver to, DespatchAdvice advice) {
@@ -84,13 +85,13 @@ public class DespatchRecorder {
     }
 
     /** For an addressee to which goods may be shipped; call it outside transactions. */
-    public Receiver addressee(String party) {
+    public Receiver addressee(PartyId party) {
         return new Receiver(
                 party,
                 organisationDirectory
                         .partyById(party)
                         .map(found -> found.organisation().toString())
-                        .orElse(party));
+                        .orElse(party.value()));
     }
 
     /** @param advices by the goods of the statements that have one */
@@ -128,7 +129,7 @@ public class DespatchRecorder {
         DespatchEntity despatch = despatchRepository.open(
                 addressed.id(),
                 true,
-                addressed.from().id(),
+                addressed.from().id().value(),
                 addressed.to().party(),
                 advice.despatch(),
                 unitOfWork.now());

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
@@ -109,7 +110,7 @@ public interface DespatchRepository {
     }
 
     /** Adds the despatch unless it exists, and locks it. An upsert, because two shipments can name a new despatch at the same time. */
-    default DespatchEntity open(String id, boolean byUs, String sender, String receiver, String number, long now) {
+    default DespatchEntity open(String id, boolean byUs, String sender, PartyId receiver, String number, long now) {
         Sql.of(
                         "INSERT INTO despatch (id, by_us, sender, receiver, number, created_at, changed_at, orders, shipped, counted, advice_lines, differences)"
                                 + " VALUES (?, '', '', '', '[]', '[]') ON DUPLICATE KEY UPDATE changed_at = ?",

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.despatch;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemQueries;
@@ -44,7 +46,7 @@ class DespatchStepQueries {
     }
 
     /** Those of the pieces that are on their way to these parties, or that they have received since a time. */
-    ItemSet recordedFor(List<String> parties, ItemSet pieces, long since) {
+    ItemSet recordedFor(List<PartyId> parties, ItemSet pieces, long since) {
         return bounds(pieces).stream()
                 .map(some -> pieces(some.ref(), itemQueries.onTheWayTo(parties, some.ref(), some.span()))
                         .or(pieces(
@@ -53,7 +55,7 @@ class DespatchStepQueries {
     }
 
     /** The pieces that this receiver has reported as missing since a time, in reports that are settled. */
-    ItemSet settled(Set<String> refs, long since) {
+    ItemSet settled(Set<BatchRef> refs, long since) {
         return ItemSet.of(Sql.of(
                         "SELECT ref, first_index, last_index FROM delivery_report WHERE ref IN (?) AND kind = 'MISSING' AND NOT by_us AND ended <> '' AND reported_at >= ?",
                         refs,
@@ -61,17 +63,19 @@ class DespatchStepQueries {
                 .list(
                         session,
                         row -> new ItemNumberRange(
-                                row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"))));
+                                new BatchRef(row.getString("ref")),
+                                row.getInt("first_index"),
+                                row.getInt("last_index"))));
     }
 
-    private static ItemSet pieces(String ref, List<IndexSpan> spans) {
+    private static ItemSet pieces(BatchRef ref, List<IndexSpan> spans) {
         return ItemSet.of(
                 spans.stream().map(span -> ItemNumberRange.of(ref, span)).toList());
     }
 
     /** For each batch, the range from its first piece to its last. */
     static List<ItemNumberRange> bounds(ItemSet pieces) {
-        Map<String, ItemNumberRange> all = new TreeMap<>();
+        Map<BatchRef, ItemNumberRange> all = new TreeMap<>();
         pieces.stretches()
                 .forEach(next -> all.merge(
                         next.ref(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.expected;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -18,9 +19,9 @@ import java.util.function.UnaryOperator;
 public final class ItemValueMap<T> {
 
     /** Items first…last of a batch, which have one value. */
-    public record Part<T>(String ref, int first, int last, T value) {
+    public record Part<T>(BatchRef ref, int first, int last, T value) {
         public BatchItems items() {
-            return new BatchItems(ref, IndexRanges.of(first, last));
+            return new BatchItems(ref.value(), IndexRanges.of(first, last));
         }
 
         public int count() {
@@ -28,7 +29,7 @@ public final class ItemValueMap<T> {
         }
     }
 
-    private final Map<String, NavigableMap<Integer, Part<T>>> batches = new HashMap<>();
+    private final Map<BatchRef, NavigableMap<Integer, Part<T>>> batches = new HashMap<>();
     private final T absent;
 
     /** @param absent the value of items that were given none */
@@ -36,7 +37,7 @@ public final class ItemValueMap<T> {
         this.absent = absent;
     }
 
-    public void put(String ref, int first, int last, T value) {
+    public void put(BatchRef ref, int first, int last, T value) {
         NavigableMap<Integer, Part<T>> parts = batches.computeIfAbsent(ref, unknown -> new TreeMap<>());
         cutAt(parts, first);
         cutAt(parts, last + 1);
@@ -52,12 +53,14 @@ public final class ItemValueMap<T> {
     public List<Part<T>> of(Collection<BatchItems> items) {
         List<Part<T>> all = new ArrayList<>();
         for (BatchItems some : items) {
-            some.ranges().ranges().forEach(range -> all.addAll(of(some.batch(), range.first(), range.last())));
+            some.ranges()
+                    .ranges()
+                    .forEach(range -> all.addAll(of(new BatchRef(some.batch()), range.first(), range.last())));
         }
         return all;
     }
 
-    public List<Part<T>> of(String ref, int first, int last) {
+    public List<Part<T>> of(BatchRef ref, int first, int last) {
         NavigableMap<Integer, Part<T>> parts = batches.getOrDefault(ref, Collections.emptyNavigableMap());
         List<Part<T>> all = new ArrayList<>();
         int next = first;

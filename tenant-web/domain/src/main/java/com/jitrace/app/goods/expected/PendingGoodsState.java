@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.expected;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.AssemblyStatement;
@@ -64,11 +66,12 @@ public final class PendingGoodsState {
     }
 
     /** Adds the certified states of items; call it before {@link #expect}. */
-    public void know(String ref, List<ItemStateRun> runs) {
+    public void know(BatchRef ref, List<ItemStateRun> runs) {
         for (ItemStateRun run : runs) {
             states.put(ref, run.first(), run.last(), run.state());
             if (!run.state().unit().isEmpty()) {
-                itemsOnceIn(run.state().unit()).add(new BatchItems(ref, IndexRanges.of(run.first(), run.last())));
+                itemsOnceIn(run.state().unit())
+                        .add(new BatchItems(ref.value(), IndexRanges.of(run.first(), run.last())));
             }
         }
     }
@@ -157,7 +160,7 @@ public final class PendingGoodsState {
     }
 
     /** Applies one more uncertified step. */
-    public void expect(String author, Statement step) {
+    public void expect(PartyId author, Statement step) {
         if (step instanceof MovementStatement movement) {
             move(author, movement);
         } else if (step instanceof PackingStatement packing) {
@@ -176,7 +179,7 @@ public final class PendingGoodsState {
                 state -> state.withStatus(UNSURE));
     }
 
-    private void move(String author, MovementStatement movement) {
+    private void move(PartyId author, MovementStatement movement) {
         if (movement.goods() instanceof EventGoods.Loose loose) {
             states.change(loose.items(), state -> after(author, movement, state));
             return;
@@ -185,43 +188,43 @@ public final class PendingGoodsState {
         unit(id).ifPresent(unit -> units.put(id, Optional.of(after(author, movement, unit))));
     }
 
-    private static UnitState after(String author, MovementStatement movement, UnitState unit) {
+    private static UnitState after(PartyId author, MovementStatement movement, UnitState unit) {
         if (movement instanceof ShipStatement ship) {
-            return new UnitState(held(unit.custody().custodian(), ship.to()), unit.inside(), unit.sure());
+            return new UnitState(held(unit.custody().custodian(), new PartyId(ship.to())), unit.inside(), unit.sure());
         } else if (movement instanceof ReceiveStatement) {
-            return new UnitState(held(author, ""), unit.inside(), unit.sure());
+            return new UnitState(held(author, PartyId.NONE), unit.inside(), unit.sure());
         }
         return new UnitState(unit.custody(), unit.inside(), unit.sure() && movement instanceof ObserveStatement);
     }
 
-    private static ItemState after(String author, MovementStatement movement, ItemState state) {
+    private static ItemState after(PartyId author, MovementStatement movement, ItemState state) {
         if (movement instanceof ObserveStatement || movement instanceof AssignLotStatement) {
             return state;
         } else if (movement instanceof CorrectStatement) {
             return state.withStatus(UNSURE);
         } else if (movement instanceof ShipStatement ship) {
             return state.withStatus(ItemState.RELEASED)
-                    .withCustody(held(ship.from().orElse(author), ship.to()))
+                    .withCustody(held(ship.from().map(PartyId::new).orElse(author), new PartyId(ship.to())))
                     .withUnit("");
         } else if (movement instanceof SellStatement) {
             return state.withStatus(ItemState.SOLD)
-                    .withCustody(held(author, ""))
+                    .withCustody(held(author, PartyId.NONE))
                     .withUnit("");
         } else if (movement instanceof CancelStatement) {
             return state.withStatus(ItemState.CANCELLED).withUnit("");
         } else if (movement instanceof DestroyStatement) {
             return state.withStatus(ItemState.DESTROYED).withUnit("");
         }
-        return state.withStatus(ItemState.RELEASED).withCustody(held(author, ""));
+        return state.withStatus(ItemState.RELEASED).withCustody(held(author, PartyId.NONE));
     }
 
-    private void pack(String author, PackingStatement packing) {
+    private void pack(PartyId author, PackingStatement packing) {
         if (packing instanceof PackGoodsStatement && unit(packing.unit()).isEmpty()) {
-            units.put(packing.unit(), Optional.of(new UnitState(held(author, ""), "", true)));
+            units.put(packing.unit(), Optional.of(new UnitState(held(author, PartyId.NONE), "", true)));
         }
         boolean in = packing instanceof PackGoodsStatement;
         ItemState.Custody around =
-                topmost(packing.unit()).map(UnitState::custody).orElse(held(author, ""));
+                topmost(packing.unit()).map(UnitState::custody).orElse(held(author, PartyId.NONE));
         states.change(
                 packing.contents().items(),
                 state ->
@@ -236,7 +239,7 @@ public final class PendingGoodsState {
         }
     }
 
-    private static ItemState.Custody held(String custodian, String addressee) {
+    private static ItemState.Custody held(PartyId custodian, PartyId addressee) {
         return new ItemState.Custody(custodian, addressee, "");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.expected;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
@@ -114,8 +115,8 @@ public class PendingGoodsStateReader {
         certified.preload(items);
         for (BatchItems some : items) {
             for (IndexSpan span : ItemStateRun.spansOf(some)) {
-                List<ItemStateRun> runs = certified.within(some.batch(), span);
-                goods.know(some.batch(), runs);
+                List<ItemStateRun> runs = certified.within(new BatchRef(some.batch()), span);
+                goods.know(new BatchRef(some.batch()), runs);
                 runs.forEach(run -> units.add(run.state().unit()));
             }
         }

@@ -13,6 +13,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectedItems;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.table.ColumnHeaderDictionary;
 import com.jitrace.app.table.FieldFault;
@@ -47,7 +48,7 @@ final class MovementImportCheck {
     /** The partners that can get goods. */
     interface PartnerTable {
         /** Empty when none or several have the name or GLN. */
-        Optional<String> party(GoodsSelection.Found goods, String name);
+        Optional<PartyId> party(GoodsSelection.Found goods, String name);
     }
 
     /** The issued codes, and suggestions for mistyped ones. */
@@ -258,7 +259,7 @@ final class MovementImportCheck {
             case PACK -> MovementAction.Pack.into(into(row));
             case SHIP, PARTNER_TRANSFER ->
                 new MovementAction.Ship(
-                        goods.flatMap(found -> to(row, found)).orElse(""),
+                        goods.flatMap(found -> to(row, found)).orElse(PartyId.NONE),
                         DespatchAdvice.of(number(row, MovementColumns.ORDER), number(row, MovementColumns.DESPATCH)),
                         act.isForPartner());
             case RECEIVE, PARTNER_RETURN -> new MovementAction.Receive(act.isForPartner());
@@ -269,9 +270,10 @@ final class MovementImportCheck {
         };
     }
 
-    private Optional<String> to(FieldRow row, GoodsSelection.Found goods) {
-        Optional<String> party = Optional.of(row.text(MovementColumns.TO))
+    private Optional<PartyId> to(FieldRow row, GoodsSelection.Found goods) {
+        Optional<PartyId> party = Optional.of(row.text(MovementColumns.TO))
                 .filter(PARTY.asMatchPredicate())
+                .map(PartyId::new)
                 .or(() -> partners.party(goods, row.text(MovementColumns.TO)))
                 .or(() -> dealer(row, goods));
         if (party.isEmpty()) {
@@ -281,8 +283,8 @@ final class MovementImportCheck {
     }
 
     /** An ERP's customer can be the dealer's customer. */
-    private Optional<String> dealer(FieldRow row, GoodsSelection.Found goods) {
-        Optional<String> party =
+    private Optional<PartyId> dealer(FieldRow row, GoodsSelection.Found goods) {
+        Optional<PartyId> party =
                 dealerColumn.flatMap(column -> partners.party(goods, ImportTable.cell(row.cells(), column)));
         if (party.isPresent()) {
             check.noteOnce(LocalisableMessage.of(

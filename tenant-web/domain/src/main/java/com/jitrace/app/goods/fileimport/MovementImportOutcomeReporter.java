@@ -117,7 +117,7 @@ public record MovementImportOutcomeReporter(ImportFileCheck check, UnaryOperator
             case MovementAction.Release release -> ReleaseColumns.describe(change, release);
             case MovementAction.Pack pack -> change.with(MovementColumns.INTO, pack.unit());
             case MovementAction.Ship ship ->
-                change.with(MovementColumns.TO, partyName.apply(ship.to()))
+                change.with(MovementColumns.TO, partyName.apply(ship.to().value()))
                         .with(MovementColumns.ORDER, ship.advice().order())
                         .with(MovementColumns.DESPATCH, ship.advice().despatch());
             case MovementAction.PackStep business -> change.with(MovementColumns.STEP, business.name());

@@ -15,6 +15,7 @@ import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -229,7 +230,7 @@ public class MovementImporter implements Importer {
                 Matcher ref = BATCH_REF.matcher(text.toUpperCase(Locale.ROOT));
                 return ref.lookingAt()
                         && accessCheckedCodeResolver
-                                .findBatch(self, ref.group())
+                                .findBatch(self, new BatchRef(ref.group()))
                                 .isPresent();
             }
         };

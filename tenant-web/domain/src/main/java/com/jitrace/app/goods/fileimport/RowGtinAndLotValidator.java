@@ -8,6 +8,7 @@ import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -95,8 +96,8 @@ public class RowGtinAndLotValidator {
                 .filter(one -> labels.containsKey(one.item()))
                 .collect(Collectors.partitioningBy(one -> isSame(one.lot(), labels.getOrDefault(one.item(), ""))));
         boolean someAgree = !byAgreement.getOrDefault(true, List.of()).isEmpty();
-        Map<String, Set<String>> lotsByProduct = new HashMap<>();
-        Function<String, Set<String>> lotsOf = product -> labelsOf(brand, product).stream()
+        Map<ProductId, Set<String>> lotsByProduct = new HashMap<>();
+        Function<ProductId, Set<String>> lotsOf = product -> labelsOf(brand, product).stream()
                 .map(RowGtinAndLotValidator::comparable)
                 .collect(Collectors.toSet());
         String header = check.file().header(ReleaseColumns.LOT);
@@ -146,7 +147,7 @@ public class RowGtinAndLotValidator {
     }
 
     /** Returns the labels of all lots of a product. */
-    private List<String> labelsOf(OrganisationId brand, String product) {
+    private List<String> labelsOf(OrganisationId brand, ProductId product) {
         return databases.readOnly(
                 brand, () -> lots.of(product).stream().map(ProductionLot::label).toList());
     }

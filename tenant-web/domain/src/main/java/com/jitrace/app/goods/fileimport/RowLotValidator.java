@@ -6,6 +6,7 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
 import com.jitrace.app.goods.movement.step.MovementAction;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.table.FieldFault;
 import java.util.HashMap;
@@ -15,13 +16,13 @@ import java.util.Optional;
 
 /** Compares the lots that the rows of one file state with the brand's own, and with each other. */
 public final class RowLotValidator {
-    private record LotName(String product, String label) {}
+    private record LotName(ProductId product, String label) {}
 
     private final UnitOfWork unitOfWork;
 
     private final LotRepository lotRepository;
     private final Map<LotName, LotDates> days = new HashMap<>();
-    private final Map<Map.Entry<String, MovementAction.Release>, Optional<FieldFault>> faults = new HashMap<>();
+    private final Map<Map.Entry<ProductId, MovementAction.Release>, Optional<FieldFault>> faults = new HashMap<>();
 
     public RowLotValidator(UnitOfWork unitOfWork, LotRepository lotRepository) {
         this.unitOfWork = unitOfWork;
@@ -29,14 +30,14 @@ public final class RowLotValidator {
         this.lotRepository = lotRepository;
     }
 
-    public Optional<FieldFault> add(String product, MovementAction.Release release) {
+    public Optional<FieldFault> add(ProductId product, MovementAction.Release release) {
         return release.lot()
                 .flatMap(label -> faults.computeIfAbsent(
                         Map.entry(product, release),
                         first -> unitOfWork.readOnly(() -> add(product, label, release.days()))));
     }
 
-    private Optional<FieldFault> add(String product, String label, LotDates stated) {
+    private Optional<FieldFault> add(ProductId product, String label, LotDates stated) {
         Optional<ProductionLot> stored = lotRepository.find(product, label);
         LotName name = new LotName(product, LotRepository.tidy(label).toLowerCase(Locale.ROOT));
         LotDates known = days.getOrDefault(name, stored.map(ProductionLot::days).orElse(LotDates.NONE));

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.fileimport;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteRepository;
@@ -47,7 +48,7 @@ class ShipmentAddresseeFinder {
 
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
     MovementImportCheck.PartnerTable of(OrganisationId self) {
-        Map<OrganisationId, Map<String, Set<String>>> byBrand = new HashMap<>();
+        Map<OrganisationId, Map<String, Set<PartyId>>> byBrand = new HashMap<>();
         return (goods, name) -> brand(self, goods)
                 .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one)))
                 .map(known -> Stream.of(SpellingNormaliser.fold(name), numberKey(name))
@@ -72,7 +73,7 @@ class ShipmentAddresseeFinder {
                         .parties(self, PartyScope.NOT_DECLINED)
                         .forEach(own -> partnerLookup
                                 .receivers(self, own.tenant())
-                                .forEach(one -> names.put(one.party(), one.name())));
+                                .forEach(one -> names.put(one.party().value(), one.name())));
             }
             return names.computeIfAbsent(party, unknown -> unknown);
         };
@@ -91,9 +92,9 @@ class ShipmentAddresseeFinder {
     }
 
     /** Only sites that the brand has listed count, because a partner could give its own shop a rival's GLN. */
-    private Map<String, Set<String>> parties(OrganisationId self, OrganisationId brand) {
+    private Map<String, Set<PartyId>> parties(OrganisationId self, OrganisationId brand) {
         List<PartnerLookup.Addressee> receivers = partnerLookup.receivers(self, brand);
-        Set<String> parties =
+        Set<PartyId> parties =
                 receivers.stream().map(PartnerLookup.Addressee::party).collect(Collectors.toSet());
 
         return Stream.concat(

@@ -52,7 +52,8 @@ public class FirstLabelPreviewService {
         return itemCodeAccessService
                 .item(brand, now.ref(), 0)
                 .map(item -> new ShownLabel(
-                        proof.svg(new LabelItemData(now.ref(), 1, item.code().value(), "")),
+                        proof.svg(new LabelItemData(
+                                now.ref().value(), 1, item.code().value(), "")),
                         labelAddressFinder
                                 .of(brand)
                                 .digitalLink(item.gtin().value(), item.code().value())));

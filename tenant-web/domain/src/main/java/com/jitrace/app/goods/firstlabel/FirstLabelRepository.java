@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.firstlabel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -20,7 +22,7 @@ class FirstLabelRepository {
     FirstLabelProgress find() {
         return Sql.of("SELECT * FROM first_label")
                 .first(session, FirstLabelProgress.class)
-                .orElseGet(() -> new FirstLabelProgress("", "", "", 0));
+                .orElseGet(() -> new FirstLabelProgress(ProductId.NONE, BatchRef.NONE, "", 0));
     }
 
     /** Replaces what was stored, and returns the new row. */

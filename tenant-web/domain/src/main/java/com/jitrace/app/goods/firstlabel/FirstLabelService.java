@@ -10,6 +10,7 @@ import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintOrderStepResult;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.SoleApprovalService;
@@ -77,8 +78,8 @@ public class FirstLabelService {
         if (!now.isReadyFor(Next.LABELS)) {
             return List.of(FieldFault.of("", NOT_NEXT));
         }
-        return switch (printOrderService.order(
-                new PrintRequest(now.ref(), 0, Optional.empty(), "", LabelFormat.PDF, Optional.empty(), "", "", ""))) {
+        return switch (printOrderService.order(new PrintRequest(
+                now.ref(), 0, Optional.empty(), "", LabelFormat.PDF, Optional.empty(), "", PartyId.NONE, ""))) {
             case PrintOrderStepResult.Refused<PrintOrderService.Ordered> refused -> refused.faults();
             case PrintOrderStepResult.Unknown<PrintOrderService.Ordered> unknown ->
                 List.of(FieldFault.of("", "print.unknown"));

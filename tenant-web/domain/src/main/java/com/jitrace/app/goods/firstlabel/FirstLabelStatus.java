@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.firstlabel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import java.util.Optional;
 
@@ -12,8 +14,8 @@ import java.util.Optional;
 public record FirstLabelStatus(
         Next next,
         boolean pending,
-        String productId,
-        String ref,
+        ProductId productId,
+        BatchRef ref,
         String printId,
         int count,
         Optional<OutboxMessage> lastRecord) {

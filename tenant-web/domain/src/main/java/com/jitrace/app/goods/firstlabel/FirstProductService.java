@@ -6,6 +6,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductDraftService;
 import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -73,7 +74,7 @@ public class FirstProductService {
                     .ifPresent(draft -> productDraftService.discard(gtin));
         }
         FirstLabelProgress chosen =
-                new FirstLabelProgress(find(words).orElseThrow().id(), "", "", outboxId);
+                new FirstLabelProgress(find(words).orElseThrow().id(), BatchRef.NONE, "", outboxId);
         unitOfWork.inTransaction(() -> firstLabelRepository.store(chosen));
         return List.of();
     }

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.LabelAddressFinder;
 import com.jitrace.app.goods.context.ProductLabelTextReader;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.label.LabelLogo;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -69,7 +70,7 @@ public class LabelPreviewService {
     }
 
     /** @param lotName of one of the product's lots, or "" */
-    public LabelPrintCheck ofBatch(LabelDesign design, String ref, String lotName) {
+    public LabelPrintCheck ofBatch(LabelDesign design, BatchRef ref, String lotName) {
         Optional<Product> found = unitOfWork.inTransaction(
                 () -> codeBatchRepository.find(ref).flatMap(batch -> productRepository.find(batch.productId())));
         return found.map(product -> ofProduct(design, product, lotName))

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -45,8 +47,8 @@ public class ContractLotOpener implements PreSubmitDataTransfer {
     }
 
     /** Returns the lot's id; repeatable. The caller has checked that the user may release this product. Call it outside transactions. */
-    public String open(OrganisationId brand, String product, String label, LotDates days) {
-        String party = organisationDirectory.brandParty(brand);
+    public String open(OrganisationId brand, ProductId product, String label, LotDates days) {
+        PartyId party = organisationDirectory.brandParty(brand);
         return databases.inTransaction(brand, () -> {
             LotRepository.Named lot = lotRepository.named(product, label);
             lotRepository.addDays(lot.id(), days);

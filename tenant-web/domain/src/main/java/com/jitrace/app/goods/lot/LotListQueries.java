@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -62,7 +63,7 @@ class LotListQueries {
                         session,
                         row -> new LotService.LotRow(
                                 row.getString("id"),
-                                row.getString("product_id"),
+                                new ProductId(row.getString("product_id")),
                                 row.getString("name"),
                                 row.getString("gtin"),
                                 row.getString("label"),

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
@@ -74,7 +75,7 @@ public class LotRepository {
     }
 
     /** The product's lot with this label in any spelling, or a new one. */
-    public Named named(String product, String typed) {
+    public Named named(ProductId product, String typed) {
         String label = tidy(typed);
         Optional<ProductionLot> known = find(product, label);
         if (known.isPresent()) {
@@ -83,14 +84,14 @@ public class LotRepository {
         String id = idGenerator.next();
         session.persist(new ProductionLot(id, product, label, clock.millis()));
         String commitment = commitmentFactory.createCommitment(CanonicalJson.EMPTY.with("lot", label));
-        return new Named(id, Optional.of(new LotStatement(id, product, Optional.of(commitment))));
+        return new Named(id, Optional.of(new LotStatement(id, product.value(), Optional.of(commitment))));
     }
 
     /** The product's lot with this label in any spelling. */
-    public Optional<ProductionLot> find(String product, String typed) {
+    public Optional<ProductionLot> find(ProductId product, String typed) {
         return session.createQuery(
                         "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .setParameter("label", tidy(typed))
                 .uniqueResultOptional()
                 .or(() -> labelled(typed).stream()
@@ -129,7 +130,7 @@ public class LotRepository {
     }
 
     /** Why a file's label that names no lot of the product should not open one. */
-    public Optional<FieldFault> damagedBySpreadsheet(String product, String typed) {
+    public Optional<FieldFault> damagedBySpreadsheet(ProductId product, String typed) {
         String label = tidy(typed);
         if (ImportTable.isShortened(label)) {
             return Optional.of(FieldFault.of("lot", "lots.shortened", label));
@@ -154,11 +155,11 @@ public class LotRepository {
     }
 
     /** The lots of a product, newest first. */
-    public List<ProductionLot> of(String product) {
+    public List<ProductionLot> of(ProductId product) {
         return session.createQuery(
                         "from ProductionLot l where l.productId = :product order by l.createdAt desc",
                         ProductionLot.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .list();
     }
 

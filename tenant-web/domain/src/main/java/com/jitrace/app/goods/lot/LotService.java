@@ -4,6 +4,8 @@ import com.jitrace.app.extension.EnabledPackCache;
 import com.jitrace.app.extension.PackFieldSet;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -35,7 +37,7 @@ public class LotService {
     /** @param items all that were ever released with it or given to it */
     public record LotRow(
             String id,
-            String productId,
+            ProductId productId,
             String product,
             String gtin,
             String label,
@@ -48,7 +50,7 @@ public class LotService {
 
     record Checked(
             int line,
-            String product,
+            ProductId product,
             String label,
             Optional<ProductionLot> known,
             LotDates days,
@@ -100,7 +102,7 @@ public class LotService {
     /** Stores each row, or none. */
     SaveResult store(List<Typed> rows, ImportRun run) {
         List<PackFieldSet> fields = fields();
-        String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
+        PartyId brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> run.whole(() -> {
             List<FieldFault> faults = new ArrayList<>();
             List<Checked> all = checkAll(rows, fields, faults::add);
@@ -131,7 +133,7 @@ public class LotService {
     private Optional<Checked> check(Typed row, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
         LotForm form = row.form();
         String named = Gtin.read(form.product()).map(Gtin::value).orElse(AsciiColumn.searchValue(form.product()));
-        List<String> products = productRepository.idsByGtinOrId(named);
+        List<ProductId> products = productRepository.idsByGtinOrId(named);
         if (products.isEmpty() || !LotRepository.isLabel(form.lot())) {
             faults.accept(
                     products.isEmpty()
@@ -153,7 +155,7 @@ public class LotService {
                 form.attributesOver(known.map(ProductionLot::attributes).orElse(Map.of()), fields, faults)));
     }
 
-    private SaveResult write(String brand, List<Checked> all) {
+    private SaveResult write(PartyId brand, List<Checked> all) {
         int changed = (int) all.stream()
                 .filter(one -> one.known()
                         .filter(lot -> !lot.days().equals(one.days())

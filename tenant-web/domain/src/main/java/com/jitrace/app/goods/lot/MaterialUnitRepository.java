@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -16,7 +17,7 @@ public class MaterialUnitRepository {
         this.session = session;
     }
 
-    public MaterialMeasureUnit ofProduct(String product) {
+    public MaterialMeasureUnit ofProduct(ProductId product) {
         return of(Sql.ascii(product));
     }
 
@@ -32,11 +33,11 @@ public class MaterialUnitRepository {
     }
 
     /** The products whose unit was set. */
-    public List<String> products() {
-        return Sql.of("SELECT product_id FROM material").texts(session);
+    public List<ProductId> products() {
+        return Sql.of("SELECT product_id FROM material").ids(session, ProductId::new);
     }
 
-    public void set(String product, MaterialMeasureUnit unit) {
+    public void set(ProductId product, MaterialMeasureUnit unit) {
         Sql.of("REPLACE INTO material (product_id, unit) VALUES (?, ?)", product, unit.name())
                 .execute(session);
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.lot;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -54,13 +56,13 @@ class ProductAndLotNames implements GoodsNames {
             return Optional.empty();
         }
         return readModelQueries
-                .batch(subject.substring(0, 5))
+                .batch(new BatchRef(subject.substring(0, 5)))
                 .flatMap(batch -> product(batch.productId()))
                 .map(name ->
                         name + ItemNumberRange.read(subject).map(this::lots).orElse(""));
     }
 
-    private Optional<String> product(String id) {
+    private Optional<String> product(ProductId id) {
         return productRepository.find(id).map(Product::name);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.lot;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.document.CanonicalValueJson;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -25,9 +26,9 @@ public class ProductionLot {
     @SuppressWarnings("NullAway.Init")
     protected ProductionLot() {}
 
-    ProductionLot(String id, String productId, String label, long createdAt) {
+    ProductionLot(String id, ProductId productId, String label, long createdAt) {
         this.id = id;
-        this.productId = productId;
+        this.productId = productId.value();
         this.label = label;
         this.createdAt = createdAt;
     }
@@ -36,8 +37,8 @@ public class ProductionLot {
         return id;
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     public String label() {

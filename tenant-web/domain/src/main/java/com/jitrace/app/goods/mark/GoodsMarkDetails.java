@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.mark;
 
+import com.jitrace.app.identifier.ProductId;
+
 /**
  * One statement of a brand about its goods. Times are milliseconds since 1970.
  *
@@ -11,7 +13,7 @@ package com.jitrace.app.goods.mark;
 public record GoodsMarkDetails(
         long id,
         GoodsMarkKind mark,
-        String productId,
+        ProductId productId,
         String title,
         String words,
         String who,

@@ -55,7 +55,8 @@ public class GoodsMarkEntity {
     @SuppressWarnings("NullAway.Init") // the database gives the id
     GoodsMarkEntity(GoodsMarkDetails marked) {
         this.mark = marked.mark();
-        this.productId = marked.productId().isEmpty() ? null : marked.productId();
+        this.productId =
+                marked.productId().isEmpty() ? null : marked.productId().value();
         this.title = marked.title();
         this.words = marked.words();
         this.who = marked.who();

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.mark;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -37,15 +39,15 @@ public class GoodsMarkRepository {
     }
 
     /** Returns the products of which all items are testers. */
-    public List<String> testerProductIds() {
-        return testerProducts().texts(session);
+    public List<ProductId> testerProductIds() {
+        return testerProducts().ids(session, ProductId::new);
     }
 
     private static Sql testerProducts() {
         return Sql.of("SELECT product_id FROM goods_mark WHERE product_id > '' AND lifted_at = 0");
     }
 
-    public GoodsMarkKind of(String ref, int index, String productId) {
+    public GoodsMarkKind of(BatchRef ref, int index, ProductId productId) {
         return GoodsMarkKind.valueOf(Sql.of(
                         "SELECT COALESCE((SELECT m.mark FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE i.ref = ? AND i.first_index <= ? AND i.last_index >= ? LIMIT 1), IF(? IN (?), 'TESTER', 'NONE'))",
                         ref,
@@ -58,7 +60,7 @@ public class GoodsMarkRepository {
     }
 
     /** The lost and stolen items by batch. */
-    public Map<String, List<IndexSpan>> newestLostRanges(int rangesMax) {
+    public Map<BatchRef, List<IndexSpan>> newestLostRanges(int rangesMax) {
         return Sql.of(
                         "SELECT i.* FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?) ORDER BY m.id DESC LIMIT ?",
                         GoodsMarkKind.stoppingNames(),
@@ -66,7 +68,9 @@ public class GoodsMarkRepository {
                 .list(
                         session,
                         row -> new ItemNumberRange(
-                                row.getString("ref"), row.getInt("first_index"), row.getInt("last_index")))
+                                new BatchRef(row.getString("ref")),
+                                row.getInt("first_index"),
+                                row.getInt("last_index")))
                 .stream()
                 .collect(Collectors.groupingBy(
                         ItemNumberRange::ref, Collectors.mapping(ItemNumberRange::span, Collectors.toList())));
@@ -97,7 +101,7 @@ public class GoodsMarkRepository {
     /** Takes their marks from these items, and returns how many had one. */
     int remove(ItemSet items, long now) {
         int removed = 0;
-        for (String ref : new TreeSet<>(items.refs())) {
+        for (BatchRef ref : new TreeSet<>(items.refs())) {
             Map<Long, List<ItemNumberRange>> byMark = Sql.of(
                             "SELECT first_index, last_index, mark_id FROM goods_mark_item WHERE ref = ? FOR UPDATE",
                             ref)
@@ -123,7 +127,7 @@ public class GoodsMarkRepository {
     }
 
     /** False if the product had no mark. */
-    boolean remove(String productId, long now) {
+    boolean remove(ProductId productId, long now) {
         List<Long> marks = Sql.of(
                         "SELECT id FROM goods_mark WHERE product_id = ? AND product_id <> '' AND lifted_at = 0",
                         productId)

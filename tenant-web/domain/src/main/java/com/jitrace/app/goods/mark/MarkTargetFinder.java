@@ -11,7 +11,8 @@ import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -28,13 +29,13 @@ class MarkTargetFinder {
     private static final int TITLE_NAMES_MAX = 5;
 
     /** Items or a product; neither if there are refusals. */
-    record Target(String title, ItemSet items, String productId, List<MovementRefusal> refusals) {
+    record Target(String title, ItemSet items, ProductId productId, List<MovementRefusal> refusals) {
         static Target of(String title, ItemSet items) {
-            return new Target(title, items, "", List.of());
+            return new Target(title, items, ProductId.NONE, List.of());
         }
 
         static Target refused(String key) {
-            return new Target("", ItemSet.NONE, "", List.of(new MovementRefusal("", key)));
+            return new Target("", ItemSet.NONE, ProductId.NONE, List.of(new MovementRefusal("", key)));
         }
     }
 
@@ -72,8 +73,8 @@ class MarkTargetFinder {
             case DESPATCH -> ofDespatch(unitOfWork.inTransaction(() -> despatchNumberQueries.sentAs(text)));
             case BATCH ->
                 unitOfWork
-                        .inTransaction(() -> readModelQueries.batch(AsciiColumn.searchValue(text)))
-                        .map(batch -> Target.of(batch.ref(), ItemSet.of(batch.ref(), 0, batch.count() - 1)))
+                        .inTransaction(() -> readModelQueries.batch(new BatchRef(text)))
+                        .map(batch -> Target.of(batch.ref().value(), ItemSet.of(batch.ref(), 0, batch.count() - 1)))
                         .orElseGet(() -> Target.refused("goods-mark.no-batch"));
             case PRODUCT ->
                 Gtin.read(text)
@@ -120,7 +121,7 @@ class MarkTargetFinder {
         return new Target(
                 title(labels, items),
                 items,
-                "",
+                ProductId.NONE,
                 found.stream().flatMap(one -> one.refusals().stream()).toList());
     }
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.movement.step.MovementTimeLimits;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -36,7 +37,7 @@ public class CorrectableRecordService {
      * @param to the receiver of a shipment, or ""
      * @param at milliseconds since 1970
      */
-    public record CorrectableRecord(long id, String subject, String partner, String to, long at) {}
+    public record CorrectableRecord(long id, String subject, PartyId partner, PartyId to, long at) {}
 
     private final UnitOfWork unitOfWork;
     private final Outbox outbox;
@@ -81,16 +82,16 @@ public class CorrectableRecordService {
     }
 
     private CorrectableRecord described(OutboxMessage row, Outbox.Certified record) {
-        String to = row.subject().equals("ship") && record.statements().getLast() instanceof ShipStatement ship
-                ? ship.to()
-                : "";
-        String partner = record.statements().getFirst() instanceof ShipStatement order
+        PartyId to = row.subject().equals("ship") && record.statements().getLast() instanceof ShipStatement ship
+                ? new PartyId(ship.to())
+                : PartyId.NONE;
+        PartyId partner = record.statements().getFirst() instanceof ShipStatement order
                         && order.from().isPresent()
                 ? readModelQueries.stepsOf(record.entry(0).toString()).stream()
                         .findFirst()
                         .map(step -> step.prior().custody().holder())
-                        .orElse("")
-                : "";
+                        .orElse(PartyId.NONE)
+                : PartyId.NONE;
         String subject =
                 partner.isEmpty() ? row.subject() : SUBJECTS_FOR_PARTNERS.getOrDefault(row.subject(), row.subject());
         return new CorrectableRecord(row.id(), subject, partner, to, row.createdAt());

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
@@ -36,7 +38,7 @@ record CorrectionImpact(
      * The brand's order that follows the correction of a step for a partner. Such a step has several entries, of which the chain undoes only the last.
      * A partner also hears nothing of goods that were ordered away from it, until they are shipped to it again.
      */
-    record Restoration(String custodian, String partner) {}
+    record Restoration(PartyId custodian, PartyId partner) {}
 
     CorrectionImpact(ChainEntryReference entry, Optional<EventGoods> goods, ItemSet pieces, ItemSet movedOn) {
         this(entry, goods, pieces, movedOn, Optional.empty());
@@ -62,7 +64,7 @@ record CorrectionImpact(
                     : new CorrectionImpact(entry, Optional.of(named), all, ItemSet.NONE);
         }
         // the steps of one entry share their place in the log, so one look at each batch is enough
-        Map<String, ItemJourneyStep> byBatch =
+        Map<BatchRef, ItemJourneyStep> byBatch =
                 steps.stream().collect(Collectors.toMap(ItemJourneyStep::ref, step -> step, (one, other) -> one));
         ItemSet movedOn = ItemSet.of(byBatch.values().stream()
                         .flatMap(step -> readModelQueries.touchedSince(step, Long.MAX_VALUE).stream()
@@ -79,7 +81,10 @@ record CorrectionImpact(
         goods.ifPresent(named -> {
             statements.add(new CorrectStatement(named, entry, details));
             restoration.ifPresent(back -> statements.add(new ShipStatement(
-                    named, back.partner(), Optional.of(back.custodian()), PlannedEntry.withoutPlace(details))));
+                    named,
+                    back.partner().value(),
+                    Optional.of(back.custodian().value()),
+                    PlannedEntry.withoutPlace(details))));
         });
         return statements;
     }

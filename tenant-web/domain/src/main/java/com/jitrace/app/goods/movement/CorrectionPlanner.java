@@ -10,6 +10,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -140,7 +141,7 @@ class CorrectionPlanner {
                 != 1) {
             return MovementPlan.refused("", "capture.one-brand");
         }
-        String party = named.shares().getFirst().party().id();
+        PartyId party = named.shares().getFirst().party().id();
         LatestItemSteps last = databases.readOnly(
                 self, () -> new LatestItemSteps(movementQueries.journeys(SelectionBrandShare.itemsOf(named.shares()))));
         if (!last.allAre(step -> step.author().equals(party))) {

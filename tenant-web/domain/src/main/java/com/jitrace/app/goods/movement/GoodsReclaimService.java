@@ -4,6 +4,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -56,10 +57,10 @@ public class GoodsReclaimService {
     }
 
     /** @param to the brand's own party, or a partner that the caller has checked */
-    public RecordingResult reclaim(Set<String> partners, String to) {
+    public RecordingResult reclaim(Set<PartyId> partners, PartyId to) {
         SignedInUser who = unitOfWork.user();
         Party brand = organisationDirectory.ownParty(who.organisation()).orElseThrow();
-        Map<String, List<SelectionBrandShare>> stock = unitOfWork.inTransaction(() ->
+        Map<PartyId, List<SelectionBrandShare>> stock = unitOfWork.inTransaction(() ->
                 new PartnerStock(movementQueries, batchLotAndProductQueries, unitRepository, brand, partners).shares());
         if (stock.isEmpty()) {
             return new RecordingResult.Waiting(List.of(), 0);
@@ -77,8 +78,8 @@ public class GoodsReclaimService {
                             event,
                             held,
                             Optional.empty(),
-                            (share, details) ->
-                                    List.of(new ShipStatement(share.goods(), to, Optional.of(from), details)))));
+                            (share, details) -> List.of(new ShipStatement(
+                                    share.goods(), to.value(), Optional.of(from.value()), details)))));
                     return entries.send(who);
                 })
                 .writer());

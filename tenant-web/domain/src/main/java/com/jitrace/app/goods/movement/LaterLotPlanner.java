@@ -9,6 +9,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -51,7 +52,7 @@ class LaterLotPlanner {
 
     MovementPlan plan(SignedInUser who, NameLotCommand command) {
         ResolvedSelection goods = resolver.asItems(who.organisation(), command.goods());
-        List<String> products = goods.shares().stream()
+        List<ProductId> products = goods.shares().stream()
                 .flatMap(share -> share.products().stream())
                 .distinct()
                 .toList();
@@ -91,7 +92,7 @@ class LaterLotPlanner {
     }
 
     /** Items cannot leave a recalled lot, so one person would recall them for good. A recall of the items takes two, and can be lifted. */
-    private List<MovementRefusal> intoRecalledLot(SignedInUser who, String product, String label) {
+    private List<MovementRefusal> intoRecalledLot(SignedInUser who, ProductId product, String label) {
         return databases.readOnly(
                 who.organisation(),
                 () -> lotRepository
@@ -104,7 +105,7 @@ class LaterLotPlanner {
     }
 
     /** A restore has lost a lot's dates with its name, and a new lot without dates would turn expired items green. */
-    private boolean wouldLoseDates(SignedInUser who, ResolvedSelection goods, String product, String lot) {
+    private boolean wouldLoseDates(SignedInUser who, ResolvedSelection goods, ProductId product, String lot) {
         ItemSet items = SelectionBrandShare.looseItemsOf(goods.shares());
         return databases.readOnly(
                 who.organisation(),

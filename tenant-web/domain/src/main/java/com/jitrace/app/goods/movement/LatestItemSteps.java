@@ -4,6 +4,7 @@ import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
@@ -102,7 +103,7 @@ record LatestItemSteps(List<ItemValueMap.Part<List<ItemJourneyStep>>> parts) {
                 restoration);
     }
 
-    private static String partner(List<ItemJourneyStep> way) {
+    private static PartyId partner(List<ItemJourneyStep> way) {
         return new MovementOnBehalfDetector(way).partner(way.size() - 1);
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.LocalDate;
 import java.util.List;
@@ -21,7 +22,7 @@ public record Movement(
         AuthorisableAct act,
         Optional<PlaceInput> where,
         List<SelectionBrandShare> shares,
-        String addressee,
+        PartyId addressee,
         Optional<LocalDate> day,
         MovementDetailsInput input) {
 
@@ -49,10 +50,10 @@ public record Movement(
 
     public static Movement of(
             Procedure procedure, AuthorisableAct act, Optional<PlaceInput> where, List<SelectionBrandShare> shares) {
-        return new Movement(procedure, act, where, shares, "", Optional.empty(), MovementDetailsInput.NONE);
+        return new Movement(procedure, act, where, shares, PartyId.NONE, Optional.empty(), MovementDetailsInput.NONE);
     }
 
-    Movement to(String party) {
+    Movement to(PartyId party) {
         return new Movement(procedure, act, where, shares, party, day, input);
     }
 }

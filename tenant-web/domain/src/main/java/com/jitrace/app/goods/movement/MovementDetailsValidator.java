@@ -114,7 +114,7 @@ class MovementDetailsValidator {
         boolean allowed = one.goods.stream()
                 .map(SelectionBrandShare::party)
                 .allMatch(from -> openWays.computeIfAbsent(
-                        from.id() + ship.to(), first -> partnerLookup.mayShip(from, ship.to())));
+                        from.id().value() + ship.to(), first -> partnerLookup.mayShip(from, ship.to())));
         return allowed
                 ? DespatchRecorder.refusals(ship.advice())
                 : List.of(new MovementRefusal("", "partners.not-for-shipping"));

@@ -6,6 +6,8 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ final class MovementDraft {
     final Map<String, String> repacked = new HashMap<>();
 
     /** Of items that buyers bring back, the silent partners for which the brand had recorded the sales. */
-    final ItemValueMap<Optional<String>> reportedSellers = new ItemValueMap<>(Optional.empty());
+    final ItemValueMap<Optional<PartyId>> reportedSellers = new ItemValueMap<>(Optional.empty());
 
     /** The stored and stated days of lots, by {@link #lotKey}. */
     final Map<String, LotDates> lotDays = new HashMap<>();
@@ -82,7 +84,7 @@ final class MovementDraft {
         return Optional.ofNullable(labels.get(unit)).filter(label -> labelled.add(unit));
     }
 
-    static String lotKey(Set<String> product, String label) {
+    static String lotKey(Set<ProductId> product, String label) {
         return product + LotRepository.tidy(label).toLowerCase(Locale.ROOT);
     }
 

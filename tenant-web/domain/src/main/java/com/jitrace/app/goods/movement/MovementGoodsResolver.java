@@ -129,7 +129,7 @@ class MovementGoodsResolver {
         }
         return switch (step.action()) {
             case MovementAction.Ship ship
-            when !PARTY.matcher(ship.to()).matches() ->
+            when !PARTY.matcher(ship.to().value()).matches() ->
                 Optional.of(new MovementRefusal("", "capture.unknown-addressee"));
             case MovementAction.PackStep business
             when business.name().isEmpty() -> Optional.of(new MovementRefusal("", "packs.no-step"));

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
@@ -120,7 +121,7 @@ record MovementOnBehalfEntries(MovementDraft draft, MovementAction action, Event
     }
 
     private PlannedEntry entry(
-            MovementAction done, EventRecorder.Event when, SelectionBrandShare share, Optional<String> from) {
+            MovementAction done, EventRecorder.Event when, SelectionBrandShare share, Optional<PartyId> from) {
         return new PlannedEntry(
                 done,
                 when,
@@ -128,7 +129,7 @@ record MovementOnBehalfEntries(MovementDraft draft, MovementAction action, Event
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                from,
+                from.map(PartyId::value),
                 Optional.empty(),
                 action.act());
     }

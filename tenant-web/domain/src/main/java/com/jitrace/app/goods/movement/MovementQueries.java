@@ -2,6 +2,8 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.ItemValueMap;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -39,9 +41,9 @@ class MovementQueries {
         ItemValueMap<List<ItemJourneyStep>> journeys = new ItemValueMap<>(List.of());
         ItemListJoiner.joined(items.stream())
                 .forEach(some -> itemEventRepository
-                        .near(some.batch(), ItemStateRun.spansOf(some), Long.MAX_VALUE)
+                        .near(new BatchRef(some.batch()), ItemStateRun.spansOf(some), Long.MAX_VALUE)
                         .forEach(step -> journeys.change(
-                                List.of(new BatchItems(step.ref(), IndexRanges.of(step.first(), step.last()))),
+                                List.of(new BatchItems(step.ref().value(), IndexRanges.of(step.first(), step.last()))),
                                 way -> Stream.concat(way.stream(), Stream.of(step))
                                         .toList())));
         return journeys.of(items);
@@ -53,7 +55,7 @@ class MovementQueries {
                 == 1;
     }
 
-    List<ItemRun> runsOfPartners(Set<String> partners) {
+    List<ItemRun> runsOfPartners(Set<PartyId> partners) {
         return itemRunRepository.unmarkedWhere(Sql.of(
                 "r.status = 'released' AND (r.addressee IN (?) OR r.addressee = '' AND r.custodian IN (?))",
                 partners,

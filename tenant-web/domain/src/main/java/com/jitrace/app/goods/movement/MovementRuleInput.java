@@ -6,6 +6,8 @@ import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ record MovementRuleInput(
         Optional<LocalDate> day,
         boolean alreadyHappened,
         Map<String, String> values,
-        Set<String> products) {
+        Set<ProductId> products) {
 
     private static final MovementAction ANY_PACKING = MovementAction.Pack.into("");
     private static final MovementAction ANY_UNPACKING = new MovementAction.Unpack("");
@@ -78,11 +80,11 @@ record MovementRuleInput(
                 .toList();
     }
 
-    private String addressee(SelectionBrandShare share) {
+    private PartyId addressee(SelectionBrandShare share) {
         return switch (action) {
             case MovementAction.Ship ship -> ship.to();
             case MovementAction.Transfer transfer -> share.party().id();
-            default -> "";
+            default -> PartyId.NONE;
         };
     }
 

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -95,14 +97,17 @@ class OwnCertifiedEntryFinder {
     }
 
     private SelectionBrandShare share(OrganisationId self, Party party, EventGoods goods) {
-        Set<String> refs = goods instanceof EventGoods.Loose loose
-                ? loose.items().stream().map(BatchItems::batch).collect(Collectors.toSet())
+        Set<BatchRef> refs = goods instanceof EventGoods.Loose loose
+                ? loose.items().stream()
+                        .map(BatchItems::batch)
+                        .map(BatchRef::new)
+                        .collect(Collectors.toSet())
                 : databases.inTransaction(
                         self,
                         () -> unitRepository.contents(((EventGoods.OfUnit) goods).unit()).stream()
                                 .map(row -> row.ref())
                                 .collect(Collectors.toSet()));
-        Set<String> products = refs.stream()
+        Set<ProductId> products = refs.stream()
                 .map(codeLookup::findBatch)
                 .flatMap(Optional::stream)
                 .map(IssuedBatch::productId)

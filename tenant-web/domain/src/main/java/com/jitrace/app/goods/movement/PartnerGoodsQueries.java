@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.StockQueries;
@@ -28,15 +29,15 @@ public class PartnerGoodsQueries {
     }
 
     /** Those of these parties that record nothing, also if a restore has lost their rows in the directory. */
-    public Set<String> silentAmong(Collection<String> parties) {
-        Set<String> silent = new HashSet<>(deliveryStateQueries.silentAmong(parties));
+    public Set<PartyId> silentAmong(Collection<PartyId> parties) {
+        Set<PartyId> silent = new HashSet<>(deliveryStateQueries.silentAmong(parties));
         if (!silent.containsAll(parties)) {
             silent.addAll(Sql.of(
                             "SELECT a.addressee FROM (?) a WHERE a.addressee IN (?) AND NOT ?",
                             StockQueries.addressees(),
                             parties,
                             StockQueries.hasHeldGoods("a.addressee"))
-                    .texts(session));
+                    .ids(session, PartyId::new));
         }
         return silent;
     }

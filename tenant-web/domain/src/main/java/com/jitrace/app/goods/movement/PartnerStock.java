@@ -2,6 +2,9 @@ package com.jitrace.app.goods.movement;
 
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -23,15 +26,15 @@ record PartnerStock(
         BatchLotAndProductQueries batchQueries,
         UnitRepository unitRepository,
         Party brand,
-        Set<String> partners) {
+        Set<PartyId> partners) {
     /** So many ranges fit into the bytes of an entry. */
     private static final int ENTRY_RANGES_MAX = 1_000;
 
-    private record Held(ItemNumberRange items, String custodian, String unit, String product) {}
+    private record Held(ItemNumberRange items, PartyId custodian, String unit, ProductId product) {}
 
     /** By custodian: a share for each outermost unit, and the loose items in portions that fit into an entry. */
-    Map<String, List<SelectionBrandShare>> shares() {
-        Map<String, List<SelectionBrandShare>> shares = new TreeMap<>();
+    Map<PartyId, List<SelectionBrandShare>> shares() {
+        Map<PartyId, List<SelectionBrandShare>> shares = new TreeMap<>();
         runs().stream().collect(Collectors.groupingBy(Held::custodian)).forEach((custodian, held) -> {
             List<SelectionBrandShare> own = shares.computeIfAbsent(custodian, party -> new ArrayList<>());
             held.stream()
@@ -51,7 +54,7 @@ record PartnerStock(
 
     private List<Held> runs() {
         List<ItemRun> runs = movementQueries.runsOfPartners(partners);
-        Map<String, String> products =
+        Map<BatchRef, ProductId> products =
                 batchQueries.productsByRef(runs.stream().map(ItemRun::ref).collect(Collectors.toSet()));
         return runs.stream()
                 .flatMap(row -> Stream.ofNullable(products.get(row.ref()))

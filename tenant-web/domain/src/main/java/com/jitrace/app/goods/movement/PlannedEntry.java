@@ -6,6 +6,7 @@ import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.BatchItems;
@@ -53,7 +54,7 @@ record PlannedEntry(
         Optional<String> label,
         Optional<String> pallet,
         Optional<String> from,
-        Optional<String> seller,
+        Optional<PartyId> seller,
         AuthorisableAct record) {
 
     /** The same for each business step, so that the chain does not tell competitors which it was. */
@@ -161,9 +162,12 @@ record PlannedEntry(
                 List.of(new PackGoodsStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
             case MovementAction.Unpack unpack ->
                 List.of(new UnpackStatement(share.unit().orElseThrow(), contents.orElseThrow(), details));
-            case MovementAction.Ship ship -> List.of(new ShipStatement(goods, ship.to(), from, details));
+            case MovementAction.Ship ship ->
+                List.of(new ShipStatement(goods, ship.to().value(), from, details));
             case MovementAction.Transfer transfer ->
-                List.of(new ShipStatement(goods, share.party().id(), details), new ReceiveStatement(goods, details));
+                List.of(
+                        new ShipStatement(goods, share.party().id().value(), details),
+                        new ReceiveStatement(goods, details));
             case MovementAction.Receive receive ->
                 from.isEmpty() ? List.of(new ReceiveStatement(goods, details)) : takenBack(details);
             case MovementAction.Sell sell ->
@@ -181,8 +185,8 @@ record PlannedEntry(
                                 seller.stream()
                                         .map(partner -> new ShipStatement(
                                                 goods,
-                                                partner,
-                                                Optional.of(share.party().id()),
+                                                partner.value(),
+                                                Optional.of(share.party().id().value()),
                                                 withoutPlace(details))))
                         .toList();
             case MovementAction.PackStep step -> List.of(new ObserveStatement(goods, BUSINESS_STEP_KIND, details));
@@ -193,7 +197,7 @@ record PlannedEntry(
     /** Only an addressee can receive goods, so the brand first orders their shipment to itself. */
     private List<Statement> takenBack(EventDetails details) {
         return List.of(
-                new ShipStatement(share.goods(), share.party().id(), from, withoutPlace(details)),
+                new ShipStatement(share.goods(), share.party().id().value(), from, withoutPlace(details)),
                 new ReceiveStatement(share.goods(), details));
     }
 
@@ -203,7 +207,7 @@ record PlannedEntry(
 
     /** Changes the goods as the chain will. */
     void applyTo(PendingGoodsState goods) {
-        String author = share.party().id();
+        PartyId author = share.party().id();
         EventDetails details = event.where()
                 .map(where -> EventDetails.none().withPlace(EventPlace.of(where.region())))
                 .orElse(EventDetails.none());

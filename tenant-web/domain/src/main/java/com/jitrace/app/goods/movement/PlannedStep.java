@@ -8,6 +8,7 @@ import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -138,7 +139,7 @@ final class PlannedStep {
                         : Stream.concat(goods.stream(), contents.stream()).toList());
     }
 
-    Set<String> products() {
+    Set<ProductId> products() {
         return goods.size() == 1
                 ? goods.getFirst().products()
                 : goods.stream().flatMap(share -> share.products().stream()).collect(Collectors.toSet());

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.text.BilingualText;
@@ -50,26 +51,28 @@ final class PlannedStepStops {
         }
         Party party = partyFor(items.ref());
         PlaceInput where = sale.step.where().orElseThrow();
-        goods.states(List.of(new BatchItems(items.ref(), IndexRanges.of(items.first(), items.last()))))
+        goods.states(List.of(new BatchItems(items.ref().value(), IndexRanges.of(items.first(), items.last()))))
                 .forEach(part -> byBrand.add(Map.entry(
                         party.tenant(),
                         new StoppedSale(
-                                part.ref(),
+                                part.ref().value(),
                                 part.first(),
                                 part.last(),
                                 why.name(),
-                                sale.action().forPartner()
-                                        ? goods.bestKnownCustody(part.value()).holder()
-                                        : party.id(),
+                                (sale.action().forPartner()
+                                                ? goods.bestKnownCustody(part.value())
+                                                        .holder()
+                                                : party.id())
+                                        .value(),
                                 sale.day().orElseThrow().toString(),
                                 where.region(),
                                 where.city()))));
     }
 
-    private Party partyFor(String ref) {
+    private Party partyFor(BatchRef ref) {
         return sale.goods.stream()
                 .filter(share ->
-                        share.items().stream().anyMatch(some -> some.batch().equals(ref)))
+                        share.items().stream().anyMatch(some -> some.batch().equals(ref.value())))
                 .findFirst()
                 .orElseThrow()
                 .party();

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PrintedLots;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
@@ -45,9 +46,10 @@ class PrintedLotAssigner {
                                 .toList(),
                         share -> share.party().tenant())
                 .forEach((brand, shares) -> {
-                    Set<String> refs = shares.stream()
+                    Set<BatchRef> refs = shares.stream()
                             .flatMap(share -> share.items().stream())
                             .map(BatchItems::batch)
+                            .map(BatchRef::new)
                             .collect(Collectors.toSet());
                     byBrand.put(brand, databases.readOnly(brand, () -> printedLots.of(refs)));
                 });

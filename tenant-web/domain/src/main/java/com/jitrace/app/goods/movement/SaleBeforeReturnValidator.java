@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -34,9 +35,10 @@ class SaleBeforeReturnValidator {
         if (timed.isEmpty()) {
             return;
         }
-        Set<String> refs = timed.stream()
+        Set<BatchRef> refs = timed.stream()
                 .flatMap(one -> one.items().stream())
                 .map(BatchItems::batch)
+                .map(BatchRef::new)
                 .collect(Collectors.toSet());
         long firstSale = timed.stream().mapToLong(one -> one.at).min().orElseThrow();
         for (MovementStepQueries.Return back :

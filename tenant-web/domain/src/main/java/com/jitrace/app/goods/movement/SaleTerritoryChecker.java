@@ -10,6 +10,8 @@ import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -35,7 +37,7 @@ class SaleTerritoryChecker {
     private static final String WARNING = "capture.sold-outside";
     private static final int AREAS_NAMED_MAX = 12;
 
-    private record Seller(OrganisationId brand, String party) {}
+    private record Seller(OrganisationId brand, PartyId party) {}
 
     private final Databases databases;
     private final TerritoryQueries territoryQueries;
@@ -71,7 +73,7 @@ class SaleTerritoryChecker {
             Function<Seller, PartnerTerritory> territoryOf) {
         OrganisationId brand = share.party().tenant();
         for (ItemValueMap.Part<ItemState> part : draft.goods.states(share.items())) {
-            String seller = sale.action().forPartner()
+            PartyId seller = sale.action().forPartner()
                     ? draft.goods.bestKnownCustody(part.value()).holder()
                     : share.party().id();
             PartnerTerritory territory = territoryOf.apply(new Seller(brand, seller));
@@ -87,12 +89,12 @@ class SaleTerritoryChecker {
                 sale.soldOutside.add(Map.entry(
                         brand,
                         new SoldOutsideTerritoryEvent.Sale(
-                                part.ref(),
+                                part.ref().value(),
                                 part.first(),
                                 part.last(),
                                 part.value().lot(),
                                 part.value().unit(),
-                                seller,
+                                seller.value(),
                                 area,
                                 areas)));
             }
@@ -104,7 +106,7 @@ class SaleTerritoryChecker {
             Seller seller,
             PartnerTerritory territory,
             ItemValueMap.Part<ItemState> items,
-            Set<String> products,
+            Set<ProductId> products,
             String area) {
         if (territory.periods().stream().noneMatch(period -> AreaHierarchy.overlap(period.areas(), area))) {
             return false;

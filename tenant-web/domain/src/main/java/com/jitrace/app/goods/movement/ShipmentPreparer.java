@@ -10,7 +10,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -48,7 +48,7 @@ class ShipmentPreparer {
 
     /** The same steps, with a supply in place of each shipment to another brand. */
     List<MovementStep> recognise(OrganisationId self, List<MovementStep> steps) {
-        Map<String, Optional<Party>> byAddressee = new HashMap<>();
+        Map<PartyId, Optional<Party>> byAddressee = new HashMap<>();
         return steps.stream()
                 .map(step -> step.action() instanceof MovementAction.Ship ship && !ship.forPartner()
                         ? byAddressee
@@ -66,9 +66,9 @@ class ShipmentPreparer {
                 .toList();
     }
 
-    private Optional<Party> asSupplierOf(OrganisationId self, String addressee) {
+    private Optional<Party> asSupplierOf(OrganisationId self, PartyId addressee) {
         return organisationDirectory
-                .partyById(AsciiColumn.searchValue(addressee))
+                .partyById(addressee)
                 .filter(to ->
                         to.tenant().equals(to.organisation()) && !to.tenant().equals(self))
                 .flatMap(brand -> organisationDirectory.findParty(self, brand.tenant(), PartyScope.NOT_DECLINED))
@@ -103,8 +103,8 @@ class ShipmentPreparer {
     }
 
     /** Of the shipments that have numbers; call it outside transactions. */
-    Map<String, DespatchRecorder.Receiver> addressees(List<PlannedEntry> entries) {
-        Map<String, DespatchRecorder.Receiver> advised = new HashMap<>();
+    Map<PartyId, DespatchRecorder.Receiver> addressees(List<PlannedEntry> entries) {
+        Map<PartyId, DespatchRecorder.Receiver> advised = new HashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof MovementAction.Ship ship
                     && ship.advice().hasNumber()) {
@@ -115,7 +115,7 @@ class ShipmentPreparer {
     }
 
     void write(
-            List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<String, DespatchRecorder.Receiver> advised) {
+            List<PlannedEntry> entries, RecordingResult.Waiting sent, Map<PartyId, DespatchRecorder.Receiver> advised) {
         Map<EventGoods, DespatchRecorder.Addressed> advices = new LinkedHashMap<>();
         for (PlannedEntry entry : entries) {
             if (entry.action() instanceof MovementAction.Ship ship

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.serial.store.SerialAdoptionRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -47,7 +48,7 @@ class StepBeforeGoodsValidator {
     }
 
     void refuseEarlierSteps(MovementDraft draft, IndependentStepGroup round) {
-        Map<String, Optional<Long>> issued = new HashMap<>();
+        Map<BatchRef, Optional<Long>> issued = new HashMap<>();
         Map<String, Optional<LocalDate>> made = new HashMap<>();
         for (PlannedStep one : round.accepted()) {
             if (!one.action().forPartner() || one.step.at().isEmpty()) {
@@ -82,7 +83,7 @@ class StepBeforeGoodsValidator {
                 .filter(day::isBefore);
     }
 
-    private Optional<Long> issuedAt(String ref) {
+    private Optional<Long> issuedAt(BatchRef ref) {
         return serialAdoptionRepository.find(ref).isPresent()
                 ? Optional.empty()
                 : readModelQueries.batch(ref).map(CertifiedBatch::blockTime);

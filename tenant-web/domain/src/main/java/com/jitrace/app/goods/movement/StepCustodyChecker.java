@@ -11,6 +11,7 @@ import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,7 +48,7 @@ class StepCustodyChecker {
 
     /** Also finds what each step moves: items of similar steps that fill a unit move as that unit. */
     void check(MovementDraft draft, IndependentStepGroup round) {
-        Map<String, String> packers = new HashMap<>();
+        Map<String, PartyId> packers = new HashMap<>();
         for (List<PlannedStep> alike : round.alike()) {
             PlannedStep first = alike.getFirst();
             WholeUnitFinder whole = new WholeUnitFinder(
@@ -84,7 +85,7 @@ class StepCustodyChecker {
                         .toList());
     }
 
-    private static void checkContents(PlannedStep one, String packer) {
+    private static void checkContents(PlannedStep one, PartyId packer) {
         if (one.goods.stream().anyMatch(share -> !share.party().id().equals(packer))) {
             one.refuse(new MovementRefusal("", "capture.one-brand"));
         } else if (SelectionBrandShare.unitsOf(one.moved).contains(one.target)) {

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -46,11 +47,11 @@ class StepForPartnerCustodyCheck {
 
     /** The validators let a brand order any shipment, so this is checked also while the state of the goods is not sure. */
     void check(MovementDraft draft, List<PlannedStep> steps) {
-        Set<String> holders = steps.stream()
+        Set<PartyId> holders = steps.stream()
                 .flatMap(one -> draft.goods.states(one.items()).stream())
                 .map(part -> draft.goods.bestKnownCustody(part.value()).holder())
                 .collect(Collectors.toSet());
-        Set<String> silent = databases.readOnly(draft.self, () -> queries.silentAmong(holders));
+        Set<PartyId> silent = databases.readOnly(draft.self, () -> queries.silentAmong(holders));
         for (PlannedStep one : steps) {
             if (!one.goods.stream().allMatch(SelectionBrandShare::own)) {
                 one.refuse(new MovementRefusal("", "capture.only-own-goods"));
@@ -73,10 +74,10 @@ class StepForPartnerCustodyCheck {
         if (items.isEmpty()) {
             return;
         }
-        Map<String, List<ItemValueMap.Part<List<ItemJourneyStep>>>> bySeller = IndependentStepGroup.grouped(
+        Map<PartyId, List<ItemValueMap.Part<List<ItemJourneyStep>>>> bySeller = IndependentStepGroup.grouped(
                 databases.readOnly(draft.self, () -> movementQueries.journeys(items)),
                 part -> new MovementOnBehalfDetector(part.value()).reportedSeller());
-        Set<String> sellers =
+        Set<PartyId> sellers =
                 bySeller.keySet().stream().filter(seller -> !seller.isEmpty()).collect(Collectors.toSet());
         if (!sellers.isEmpty()) {
             databases
@@ -87,10 +88,10 @@ class StepForPartnerCustodyCheck {
         }
     }
 
-    private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<String> silent) {
+    private static void check(MovementDraft draft, PlannedStep one, SelectionBrandShare share, Set<PartyId> silent) {
         ChainRefusalPredictor check =
                 new ChainRefusalPredictor(draft.goods, share.party().id(), true);
-        String addressee = one.action() instanceof MovementAction.Ship ship ? ship.to() : "";
+        PartyId addressee = one.action() instanceof MovementAction.Ship ship ? ship.to() : PartyId.NONE;
         check.itemsOfPartner(share.items(), silent::contains, addressee)
                 .forEach(blocked -> one.refuse(blocked.refusal()));
         share.unit()

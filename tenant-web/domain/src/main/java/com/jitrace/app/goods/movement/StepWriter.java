@@ -9,6 +9,8 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.EventRecorder;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -59,7 +61,7 @@ class StepWriter {
                 .anyMatch(step -> step.action() instanceof MovementAction.Unpredictable)) {
             throw new IllegalArgumentException("a list with unpredictable steps can only be checked");
         }
-        Map<String, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
+        Map<PartyId, DespatchRecorder.Receiver> advised = shipmentPreparer.addressees(checked.entries());
         Optional<MovementRefusal> withoutFile = movementLotAndFileDeliverer.handOverFiles(checked);
         if (withoutFile.isPresent()) {
             return () -> new RecordingResult.NotRecorded(List.of(withoutFile.get()));
@@ -97,7 +99,7 @@ class StepWriter {
     private RecordingResult write(
             SignedInUser who,
             ValidatedSteps checked,
-            Map<String, DespatchRecorder.Receiver> advised,
+            Map<PartyId, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
         List<SelectionBrandShare> received = checked.entries().stream()
                 .filter(entry -> entry.action() instanceof MovementAction.Receive
@@ -144,7 +146,7 @@ class StepWriter {
     private List<Long> send(
             SignedInUser who,
             List<PlannedEntry> planned,
-            Map<String, DespatchRecorder.Receiver> advised,
+            Map<PartyId, DespatchRecorder.Receiver> advised,
             Map<String, String> lotIds) {
         if (!(entries(planned, lotIds).send(who) instanceof RecordingResult.Waiting waiting)) {
             throw new IllegalStateException("the read model has lost an authorisation since the steps were checked");
@@ -173,7 +175,7 @@ class StepWriter {
                 || label.isEmpty()) {
             return Optional.empty();
         }
-        Set<String> product = entry.share().products();
+        Set<ProductId> product = entry.share().products();
         String key = MovementDraft.lotKey(product, label.get());
         LotRepository.Named lot = lotIds.containsKey(key)
                 ? new LotRepository.Named(lotIds.get(key), Optional.empty())

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.movement;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ItemNumberRange;
 
 /**
@@ -20,6 +21,6 @@ public record StoppedSale(
         String region,
         String city) {
     public ItemNumberRange items() {
-        return new ItemNumberRange(ref, firstIndex, lastIndex);
+        return new ItemNumberRange(new BatchRef(ref), firstIndex, lastIndex);
     }
 }

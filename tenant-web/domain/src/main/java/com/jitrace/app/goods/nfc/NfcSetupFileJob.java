@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.code.LabelAddressFinder;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -65,7 +66,7 @@ class NfcSetupFileJob implements JobHandler {
     @Override
     public JobResult run(JobRun run) throws IOException {
         OrganisationId brand = run.organisation();
-        String ref = run.parameters().text("batch");
+        BatchRef ref = new BatchRef(run.parameters().text("batch"));
         int first = Math.toIntExact(run.parameters().whole("first"));
         int last = first + Math.toIntExact(run.parameters().whole("count")) - 1;
         BaseUrl site = labelAddressFinder.of(brand);
@@ -94,7 +95,7 @@ class NfcSetupFileJob implements JobHandler {
             return true;
         });
         String name = "nfc-" + ref + "-" + first + "-" + last + ".csv";
-        return new JobResult.Finished(Optional.of(result.written(name, "text/csv", codes.size())), ref);
+        return new JobResult.Finished(Optional.of(result.written(name, "text/csv", codes.size())), ref.value());
     }
 
     private static byte[] line(int item, Code code, NfcTagContent content, NfcTagKeys keys) {

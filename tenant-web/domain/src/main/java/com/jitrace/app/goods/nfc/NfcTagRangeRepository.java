@@ -2,6 +2,7 @@ package com.jitrace.app.goods.nfc;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -56,7 +57,7 @@ class NfcTagRangeRepository {
         return list.keys(session, query);
     }
 
-    void insert(String id, String ref, int first, int last, long now) {
+    void insert(String id, BatchRef ref, int first, int last, long now) {
         Sql.of(
                         "INSERT INTO tag_range (id, ref, first_index, last_index, created_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
                         List.of(id, ref, first, last, changeTime(now)))
@@ -104,6 +105,7 @@ class NfcTagRangeRepository {
     }
 
     private static GoodsSelection.Range items(ResultSet row) throws SQLException {
-        return new GoodsSelection.Range(row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
+        return new GoodsSelection.Range(
+                new BatchRef(row.getString("ref")), row.getInt("first_index"), row.getInt("last_index"));
     }
 }

@@ -18,7 +18,6 @@ import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.session.RequestOrigin;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -71,9 +70,8 @@ public class NfcTagService implements ApprovalHandler {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public Outcome ask(GoodsSelection.Range items) {
         OrganisationId brand = unitOfWork.user().organisation();
-        Optional<IssuedBatch> batch = codeLookup
-                .findBatch(AsciiColumn.searchValue(items.ref()))
-                .filter(first -> first.brand().equals(brand));
+        Optional<IssuedBatch> batch =
+                codeLookup.findBatch(items.ref()).filter(first -> first.brand().equals(brand));
         if (batch.isEmpty()) {
             return new NotAsked(new MovementRefusal("", "capture.unknown-batch"));
         } else if (items.first() < 0
@@ -85,7 +83,7 @@ public class NfcTagService implements ApprovalHandler {
         if (count > ITEMS_MAX) {
             return new NotAsked(new MovementRefusal("", "tags.too-many").withArguments(ITEMS_MAX));
         }
-        String ref = batch.get().ref();
+        String ref = batch.get().ref().value();
         CanonicalJson content =
                 CanonicalJson.EMPTY.with("batch", ref).with("count", count).with("first", items.first());
         return new Asked(unitOfWork.inTransaction(() -> approvalService

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.outcome;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -112,7 +113,7 @@ public class ChainRefusalExplainer {
     private static ItemRangeOrUnit stretch(List<BatchItems> items) {
         IndexRanges ranges = items.get(0).ranges();
         return ItemRangeOrUnit.items(
-                items.get(0).batch(), ranges.ranges().get(0).first(), ranges.last());
+                new BatchRef(items.get(0).batch()), ranges.ranges().get(0).first(), ranges.last());
     }
 
     private Said labelled(Said said) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.outcome;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 
@@ -11,20 +12,20 @@ import com.jitrace.app.text.ItemNumberRange;
  * @param last last item, included
  * @param unit the unit's SSCC or id, or "" for items
  */
-public record ItemRangeOrUnit(String ref, int first, int last, String unit) {
-    public static ItemRangeOrUnit items(String ref, int first, int last) {
+public record ItemRangeOrUnit(BatchRef ref, int first, int last, String unit) {
+    public static ItemRangeOrUnit items(BatchRef ref, int first, int last) {
         return new ItemRangeOrUnit(ref, first, last, "");
     }
 
     public static ItemRangeOrUnit unit(String named) {
-        return new ItemRangeOrUnit("", 0, 0, named);
+        return new ItemRangeOrUnit(BatchRef.NONE, 0, 0, named);
     }
 
     public boolean isItems() {
         return unit.isEmpty();
     }
 
-    public boolean has(String batch, int index) {
+    public boolean has(BatchRef batch, int index) {
         return new ItemNumberRange(ref, first, last).contains(batch, index);
     }
 

@@ -163,7 +163,7 @@ class PackingRuleChecker {
             ((MovementAction.Release) one.step().action())
                     .lot()
                     .filter(lot -> !itemsOfLots
-                            .computeIfAbsent(List.of(item.ref(), lot), key -> inLot(item, lot))
+                            .computeIfAbsent(List.of(item.ref().value(), lot), key -> inLot(item, lot))
                             .get(item.index()))
                     .ifPresent(lot -> refusals.putIfAbsent(
                             one.step().row(),

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -120,7 +121,7 @@ public class CodeOrderImporter implements Importer {
                 options.text("format").isEmpty()
                         ? Optional.empty()
                         : Optional.of(multiProductCodeOrderService.choose(
-                                options.text("format"), options.text("design"), options.text("printer")));
+                                options.text("format"), options.text("design"), new PartyId(options.text("printer"))));
         check.askAbout(ColumnHeaderDictionary.LOT, ColumnHeaderDictionary.EXPIRES, ColumnHeaderDictionary.SERIAL);
         List<MultiProductCodeOrderService.OrderLine> lines = check.wholeRows().stream()
                 .flatMap(row -> line(row, labels, check).stream())

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -31,7 +32,7 @@ class CodeStateSorter {
     }
 
     /** Those of a range with this status on the chain. */
-    ItemSet having(String ref, IndexSpan span, String status) {
+    ItemSet having(BatchRef ref, IndexSpan span, String status) {
         return ItemSet.of(
                 ItemStateRun.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())
                         .stream()

@@ -9,6 +9,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -86,7 +87,7 @@ class ContractReleaseRule implements MovementRule {
                             List<IndexSpan> spans = ItemStateRun.spansOf(batch);
                             return codeStateSorter
                                     .having(
-                                            batch.batch(),
+                                            new BatchRef(batch.batch()),
                                             new IndexSpan(
                                                     spans.getFirst().first(),
                                                     spans.getLast().last()),

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ChainLimits;
@@ -22,10 +23,10 @@ final class ItemRanges {
         return items.isEmpty() ? "" : items.items().getFirst().ranges().toString();
     }
 
-    static ItemSet parse(String ref, String text) {
+    static ItemSet parse(BatchRef ref, String text) {
         return ItemSet.ofItems(Stream.of(text.split(",", -1))
                 .filter(range -> !range.isEmpty())
-                .map(range -> new BatchItems(ref, IndexRanges.parse(range)))
+                .map(range -> new BatchItems(ref.value(), IndexRanges.parse(range)))
                 .toList());
     }
 

@@ -8,6 +8,8 @@ import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelDesignService;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.approval.ApprovalRequestContent;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -32,7 +34,7 @@ class MultiProductCodeOrderService {
     private static final int NAMED_MAX = 20;
 
     /** @param printer a partner's party, or "" */
-    record LabelChoice(LabelFormat format, LabelDesign design, String printer, String printerName) {}
+    record LabelChoice(LabelFormat format, LabelDesign design, PartyId printer, String printerName) {}
 
     /** @param preview SVG, or "" without labels */
     record OrderLine(int line, Product product, int count, String lot, String preview) {}
@@ -75,7 +77,7 @@ class MultiProductCodeOrderService {
         this.printOrderRepository = printOrderRepository;
     }
 
-    LabelChoice choose(String format, String design, String printer) throws UnreadableTableException {
+    LabelChoice choose(String format, String design, PartyId printer) throws UnreadableTableException {
         return new LabelChoice(
                 Stream.of(LabelFormat.values())
                         .filter(one -> one.name().equalsIgnoreCase(format))
@@ -94,13 +96,13 @@ class MultiProductCodeOrderService {
     SaveResult order(List<OrderLine> lines, Optional<LabelChoice> labels, ImportRun run) {
         Map<String, OrderLine> byBatch = new LinkedHashMap<>();
         while (byBatch.size() < lines.size()) {
-            byBatch.putIfAbsent(batchRefGenerator.unusedRef(), lines.get(byBatch.size()));
+            byBatch.putIfAbsent(batchRefGenerator.unusedRef().value(), lines.get(byBatch.size()));
         }
         try {
             return unitOfWork.inTransaction(() -> {
                 reservation.alone();
                 return run.whole(() -> {
-                    byBatch.forEach((ref, line) -> reserve(ref, line));
+                    byBatch.forEach((ref, line) -> reserve(new BatchRef(ref), line));
                     labels.ifPresent(choice -> orderLabels(byBatch, choice));
                     return new SaveResult.Stored(List.copyOf(byBatch.keySet()), lines.size(), 0, List.of());
                 });
@@ -110,7 +112,7 @@ class MultiProductCodeOrderService {
         }
     }
 
-    private void reserve(String ref, OrderLine line) {
+    private void reserve(BatchRef ref, OrderLine line) {
         if (reservation.reserve(unitOfWork.user(), ref, line.product().id(), line.count())
                 instanceof CodeOrderService.NotOrdered not) {
             throw new LineRefused(FieldFault.of("", not.code(), not.argument()).inLine(line.line()));
@@ -141,7 +143,7 @@ class MultiProductCodeOrderService {
         byBatch.forEach((ref, line) -> printOrderRepository.add(new PrintOrderEntity(
                 unitOfWork.newId(),
                 new PrintRequest(
-                        ref,
+                        new BatchRef(ref),
                         0,
                         Optional.empty(),
                         "",
@@ -151,7 +153,7 @@ class MultiProductCodeOrderService {
                         labels.printer(),
                         ""),
                 labels.design(),
-                ItemSet.of(ref, 0, line.count() - 1),
+                ItemSet.of(new BatchRef(ref), 0, line.count() - 1),
                 line.preview(),
                 approval,
                 now)));

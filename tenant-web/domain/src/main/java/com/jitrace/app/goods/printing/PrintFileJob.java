@@ -88,7 +88,7 @@ class PrintFileJob implements JobHandler {
                         position -> {
                             Code code = codes.code(indexes[position]);
                             return new LabelItemData(
-                                    order.ref(),
+                                    order.ref().value(),
                                     indexes[position] + 1,
                                     code.value(),
                                     order.hasHiddenCodes() ? codes.hidden(code).reveal() : "");
@@ -108,6 +108,6 @@ class PrintFileJob implements JobHandler {
             }
             return true;
         });
-        return new JobResult.Finished(Optional.of(file), order.ref(), Optional.of(KEPT));
+        return new JobResult.Finished(Optional.of(file), order.ref().value(), Optional.of(KEPT));
     }
 }

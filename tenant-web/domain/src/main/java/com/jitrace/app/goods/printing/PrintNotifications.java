@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.printing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -43,7 +44,7 @@ class PrintNotifications {
             return NotificationRecipients.roles(Role.BRAND_ADMIN);
         }
         return new NotificationRecipients.InOrganisations(
-                organisationDirectory.partyById(change.printer()).stream()
+                organisationDirectory.partyById(new PartyId(change.printer())).stream()
                         .map(Party::organisation)
                         .filter(printer -> !organisationDirectory.hasEnded(printer))
                         .toList(),

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.job.JobRequest;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,7 +22,7 @@ import java.util.Set;
 public record PrintOrder(
         String id,
         OrganisationId brand,
-        String ref,
+        BatchRef ref,
         String product,
         ItemSet items,
         LabelDesign design,
@@ -100,6 +101,6 @@ public record PrintOrder(
     }
 
     JobRequest writing() {
-        return new JobRequest(KIND, ref, CanonicalJson.EMPTY.with("order", id), items.count());
+        return new JobRequest(KIND, ref.value(), CanonicalJson.EMPTY.with("order", id), items.count());
     }
 }

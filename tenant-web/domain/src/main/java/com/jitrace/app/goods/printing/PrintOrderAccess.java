@@ -140,8 +140,8 @@ class PrintOrderAccess {
 
     /** Publishes a step, and returns the order as it is now. */
     PrintOrderStepResult<PrintOrder> publish(PrintOrder order, PrintOrder.PrintState state) {
-        eventPublisher.publish(
-                new PrintOrderChangedEvent(unitOfWork.newId(), order.id(), order.ref(), order.printer(), state));
+        eventPublisher.publish(new PrintOrderChangedEvent(
+                unitOfWork.newId(), order.id(), order.ref().value(), order.printer(), state));
         return PrintOrderStepResult.done(current(order));
     }
 }

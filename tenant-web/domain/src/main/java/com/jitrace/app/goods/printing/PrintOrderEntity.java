@@ -93,13 +93,13 @@ public class PrintOrderEntity {
             String approvalId,
             Instant orderedAt) {
         this.id = id;
-        this.ref = request.ref();
+        this.ref = request.ref().value();
         this.items = ItemRanges.text(items);
         this.design = design.stored();
         this.fileFormat = request.format();
         this.perFile = request.labelsPerFile();
         this.lot = request.lot();
-        this.printer = request.printer().isEmpty() ? null : request.printer();
+        this.printer = request.printer().isEmpty() ? null : request.printer().value();
         this.note = request.note();
         this.preview = preview;
         this.approvalId = approvalId;

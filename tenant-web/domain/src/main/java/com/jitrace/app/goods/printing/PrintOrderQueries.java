@@ -4,6 +4,9 @@ import com.jitrace.app.goods.label.LabelDesign;
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrder.PrintState;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -37,7 +40,7 @@ class PrintOrderQueries {
     record Listed(OrganisationId brand, String id, long orderedAt) {}
 
     /** The items whose labels an order prints with a lot. */
-    record LotOnLabels(ItemSet items, String product, String lot, boolean withdrawn) {}
+    record LotOnLabels(ItemSet items, ProductId product, String lot, boolean withdrawn) {}
 
     /** Which orders are wanted. */
     sealed interface Filter {
@@ -46,7 +49,7 @@ class PrintOrderQueries {
 
         record WithId(String id) implements Filter {}
 
-        record OfBatch(String ref) implements Filter {}
+        record OfBatch(BatchRef ref) implements Filter {}
 
         /** Those with an open download that were placed together with this order. */
         record DownloadableWith(String id) implements Filter {}
@@ -72,7 +75,7 @@ class PrintOrderQueries {
     }
 
     /** The orders of a batch, without those that were withdrawn before any download. */
-    List<PrintOrder> notWithdrawn(OrganisationId brand, String ref) {
+    List<PrintOrder> notWithdrawn(OrganisationId brand, BatchRef ref) {
         return where(brand, Sql.of("o.ref = ? AND (o.withdrawn = 0 OR o.downloads > 0)", ref));
     }
 
@@ -99,7 +102,7 @@ class PrintOrderQueries {
         return switch (filter) {
             case Filter.Containing(String text) -> SqlList.containing(text, "ref, lot");
             case Filter.WithId(String id) -> Sql.of("id = ?", Sql.ascii(id));
-            case Filter.OfBatch(String ref) -> Sql.of("ref = ?", Sql.ascii(ref));
+            case Filter.OfBatch(BatchRef ref) -> Sql.of("ref = ?", ref);
             case Filter.DownloadableWith(String id) ->
                 Sql.of(
                         "download_open = 1 AND approval_id = (SELECT x.approval_id FROM print_order x WHERE x.id = ?)",
@@ -112,19 +115,22 @@ class PrintOrderQueries {
         return Sql.of(
                         "SELECT party_id, name FROM partner WHERE party_id IN (?) ORDER BY name",
                         ReadModelQueries.authorisedParties(clock.millis()))
-                .list(session, row -> new PartnerLookup.Addressee(row.getString("party_id"), row.getString("name")));
+                .list(
+                        session,
+                        row -> new PartnerLookup.Addressee(
+                                new PartyId(row.getString("party_id")), row.getString("name")));
     }
 
-    List<ItemSet> downloadedItems(Set<String> refs, String partyId) {
+    List<ItemSet> downloadedItems(Set<BatchRef> refs, PartyId partyId) {
         return Sql.of(
                         "SELECT ref, items FROM print_order WHERE ref IN (?) AND printer = ? AND downloads > 0 AND withdrawn = 0",
                         refs,
                         partyId)
-                .list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("items")));
+                .list(session, row -> ItemRanges.parse(new BatchRef(row.getString("ref")), row.getString("items")));
     }
 
     /** The approved orders of these batches that name a lot and may have been printed: first the withdrawn ones, and then oldest first. */
-    List<LotOnLabels> lotsOnLabels(Set<String> refs) {
+    List<LotOnLabels> lotsOnLabels(Set<BatchRef> refs) {
         return Sql.of("""
                 SELECT o.ref, o.items, o.lot, o.withdrawn, b.product_id FROM print_order o JOIN code_batch b ON b.ref = o.ref
                 WHERE o.ref IN (?) AND o.lot <> '' AND o.job_id <> '' AND (o.withdrawn = 0 OR o.downloads > 0)
@@ -132,16 +138,17 @@ class PrintOrderQueries {
                 .list(
                         session,
                         row -> new LotOnLabels(
-                                ItemRanges.parse(row.getString("ref"), row.getString("items")),
-                                row.getString("product_id"),
+                                ItemRanges.parse(new BatchRef(row.getString("ref")), row.getString("items")),
+                                new ProductId(row.getString("product_id")),
                                 row.getString("lot"),
                                 row.getBoolean("withdrawn")));
     }
 
-    List<ItemSet> unacceptedWaste(Set<String> refs) {
+    List<ItemSet> unacceptedWaste(Set<BatchRef> refs) {
         Sql reports =
                 Sql.of("SELECT ref, wasted FROM print_order WHERE ref IN (?) AND accepted = 0 AND wasted <> ''", refs);
-        return reports.list(session, row -> ItemRanges.parse(row.getString("ref"), row.getString("wasted")));
+        return reports.list(
+                session, row -> ItemRanges.parse(new BatchRef(row.getString("ref")), row.getString("wasted")));
     }
 
     @Produces
@@ -155,7 +162,7 @@ class PrintOrderQueries {
     }
 
     private static PrintOrder read(ResultSet row, OrganisationId brand, long now) throws SQLException {
-        String ref = row.getString("ref");
+        BatchRef ref = new BatchRef(row.getString("ref"));
         return new PrintOrder(
                 row.getString("id"),
                 brand,

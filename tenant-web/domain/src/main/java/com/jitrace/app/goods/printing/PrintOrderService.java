@@ -7,6 +7,8 @@ import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequestContent;
@@ -66,7 +68,7 @@ public class PrintOrderService {
     }
 
     /** @param party "" for the brand itself */
-    Optional<String> printerName(String party) {
+    Optional<String> printerName(PartyId party) {
         return party.isEmpty()
                 ? Optional.of(unitOfWork.user().organisationName())
                 : printers().stream()
@@ -130,7 +132,7 @@ public class PrintOrderService {
                 .with("repeated", orderedBefore(batch.ref()).and(items).count())
                 .with("secret", design.has(LabelDesign.LabelPart.HIDDEN_CODE) ? 1 : 0);
         String approval = approvalService
-                .ask(new ApprovalRequestContent(PrintOrder.KIND, batch.ref(), question))
+                .ask(new ApprovalRequestContent(PrintOrder.KIND, batch.ref().value(), question))
                 .id();
         printOrderRepository.add(new PrintOrderEntity(
                 id, request, design, items, proof.svg(), approval, Instant.ofEpochMilli(unitOfWork.now())));
@@ -138,7 +140,7 @@ public class PrintOrderService {
     }
 
     /** The approver is told of them: a card may repeat a label's code, but two labels with one code look like a copy. */
-    private ItemSet orderedBefore(String ref) {
+    private ItemSet orderedBefore(BatchRef ref) {
         return printOrderQueries.notWithdrawn(unitOfWork.user().organisation(), ref).stream()
                 .filter(order -> order.state() != PrintOrder.PrintState.DECLINED)
                 .map(PrintOrder::items)

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -47,7 +48,7 @@ public class PrintOrderViewService {
         this.printOrderQueries = printOrderQueries;
     }
 
-    public List<PrintOrder> ofBatch(String ref) {
+    public List<PrintOrder> ofBatch(BatchRef ref) {
         return printOrderAccess.list(new PrintOrderQueries.Filter.OfBatch(ref), ROWS_MAX);
     }
 

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.printing;
 
 import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,19 +17,19 @@ import java.util.Optional;
  * @param printer a partner's party, or "" when the brand prints itself
  */
 public record PrintRequest(
-        String ref,
+        BatchRef ref,
         int first,
         Optional<Integer> last,
         String design,
         LabelFormat format,
         Optional<Integer> perFile,
         String lot,
-        String printer,
+        PartyId printer,
         String note) {
     public static final int NOTE_CHARACTERS_MAX = 500;
 
     public PrintRequest {
-        ref = AsciiColumn.searchValue(ref.strip().toUpperCase(Locale.ROOT));
+        ref = new BatchRef(AsciiColumn.searchValue(ref.value().strip().toUpperCase(Locale.ROOT)));
         lot = LotRepository.tidy(lot);
         note = note.strip();
     }

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -107,7 +108,7 @@ public class PrintRunReportService {
             if (unused.isEmpty()) {
                 return PrintOrderStepResult.refused("", "print.busy");
             }
-            String party = batchLotAndProductQueries.batchOf(order.ref()).brand();
+            PartyId party = batchLotAndProductQueries.batchOf(order.ref()).brand();
             List<Long> submissions = new ArrayList<>();
             for (GoodsSelection.OfRanges portion : ItemRanges.portions(unused.get())) {
                 CancelStatement cancel = new CancelStatement(

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PrintedLots;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -32,7 +33,7 @@ class PrintedLotFinder implements PrintedLots {
     }
 
     @Override
-    public ItemValueMap<Optional<PrintedLots.Lot>> of(Set<String> refs) {
+    public ItemValueMap<Optional<PrintedLots.Lot>> of(Set<BatchRef> refs) {
         ItemValueMap<Optional<PrintedLots.Lot>> lots = new ItemValueMap<>(Optional.empty());
         for (PrintOrderQueries.LotOnLabels order : printOrderQueries.lotsOnLabels(refs)) {
             Optional<PrintedLots.Lot> lot = lotRepository

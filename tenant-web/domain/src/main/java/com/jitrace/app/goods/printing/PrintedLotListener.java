@@ -3,6 +3,7 @@ package com.jitrace.app.goods.printing;
 import com.jitrace.app.goods.recording.PrintedLots;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -121,7 +122,7 @@ class PrintedLotListener implements DomainEventListener {
     }
 
     private void assign(PrintOrder order, PrintedLots.Lot lot, ItemSet items) {
-        String brandParty = readModelQueries.batch(order.ref()).orElseThrow().brand();
+        PartyId brandParty = readModelQueries.batch(order.ref()).orElseThrow().brand();
         for (GoodsSelection.OfRanges portion : ItemRanges.portions(items)) {
             outbox.addAgain(
                     order.brand(),

@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.recording;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.List;
@@ -18,7 +20,7 @@ public record AssemblyItemAndPartsState(
         Optional<Piece> item,
         List<Piece> parts,
         List<Counted> counted,
-        Map<String, Long> inside,
+        Map<ProductId, Long> inside,
         List<MovementRefusal> refusals) {
     /**
      * One item.
@@ -27,7 +29,13 @@ public record AssemblyItemAndPartsState(
      * @param held whether this organisation holds it, and it is not under way
      */
     public record Piece(
-            String code, String ref, int index, String productId, OrganisationId brand, ItemState state, boolean held) {
+            String code,
+            BatchRef ref,
+            int index,
+            ProductId productId,
+            OrganisationId brand,
+            ItemState state,
+            boolean held) {
         /** {@code ref/index}. */
         public String name() {
             return ref + "/" + index;
@@ -41,7 +49,7 @@ public record AssemblyItemAndPartsState(
      * @param productId the lot's product, or "" when this organisation may not see it
      * @param there pieces that this organisation has
      */
-    public record Counted(String lot, String productId, long quantity, long there) {}
+    public record Counted(String lot, ProductId productId, long quantity, long there) {}
 
     public AssemblyItemAndPartsState {
         parts = List.copyOf(parts);
@@ -50,7 +58,7 @@ public record AssemblyItemAndPartsState(
         refusals = List.copyOf(refusals);
     }
 
-    public AssemblyItemAndPartsState withInside(Map<String, Long> pieces) {
+    public AssemblyItemAndPartsState withInside(Map<ProductId, Long> pieces) {
         return new AssemblyItemAndPartsState(item, parts, counted, pieces, refusals);
     }
 }

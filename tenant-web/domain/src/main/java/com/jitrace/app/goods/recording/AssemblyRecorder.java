@@ -4,6 +4,9 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.DayParser;
@@ -69,8 +72,8 @@ public class AssemblyRecorder {
      * @param expires the last day of an own lot as it was typed, or ""
      */
     public record Flow(
-            CountedPartsStatement.Flow way, long quantity, Optional<String> to, String typed, String expires) {
-        public Flow(CountedPartsStatement.Flow way, long quantity, Optional<String> to) {
+            CountedPartsStatement.Flow way, long quantity, Optional<PartyId> to, String typed, String expires) {
+        public Flow(CountedPartsStatement.Flow way, long quantity, Optional<PartyId> to) {
             this(way, quantity, to, "", "");
         }
 
@@ -94,12 +97,12 @@ public class AssemblyRecorder {
             Runnable alongside) {
         /** The parts with codes, as entries name them. */
         public List<BatchItems> items() {
-            Map<String, TreeSet<Integer>> indices = new TreeMap<>();
+            Map<BatchRef, TreeSet<Integer>> indices = new TreeMap<>();
             parts.forEach(part ->
                     indices.computeIfAbsent(part.ref(), ref -> new TreeSet<>()).add(part.index()));
             return indices.entrySet().stream()
                     .map(e -> new BatchItems(
-                            e.getKey(),
+                            e.getKey().value(),
                             IndexRanges.ofIndices(e.getValue().stream()
                                     .mapToInt(Integer::intValue)
                                     .toArray())))
@@ -107,8 +110,8 @@ public class AssemblyRecorder {
         }
 
         /** Those of the item and its parts with codes. */
-        Set<String> products() {
-            Set<String> products = new TreeSet<>(Set.of(item.productId()));
+        Set<ProductId> products() {
+            Set<ProductId> products = new TreeSet<>(Set.of(item.productId()));
             parts.forEach(part -> products.add(part.productId()));
             return products;
         }
@@ -142,7 +145,8 @@ public class AssemblyRecorder {
                 item.goods(),
                 work.products(),
                 work.parts().size());
-        ItemReference name = new ItemReference(work.item().ref(), work.item().index());
+        ItemReference name =
+                new ItemReference(work.item().ref().value(), work.item().index());
         AssemblyStatement.Parts parts = new AssemblyStatement.Parts(
                 work.items(),
                 work.counted().stream()
@@ -194,6 +198,7 @@ public class AssemblyRecorder {
     }
 
     private static CountedPartsStatement stock(String lot, Flow flow, EventDetails details) {
-        return new CountedPartsStatement(lot, flow.way(), flow.quantity(), flow.to(), details);
+        return new CountedPartsStatement(
+                lot, flow.way(), flow.quantity(), flow.to().map(PartyId::value), details);
     }
 }

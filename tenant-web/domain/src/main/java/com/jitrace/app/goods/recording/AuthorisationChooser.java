@@ -3,6 +3,8 @@ package com.jitrace.app.goods.recording;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.UnauthorisedRegion;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -44,7 +46,7 @@ public class AuthorisationChooser {
     /** The authorisation that fits best; empty when the party never had one. */
     Optional<CertifiedAuthorisation> best(AuthorisableAct act, Optional<PlaceInput> where, SelectionBrandShare share) {
         RequiredScope scope = new RequiredScope(act, share.products(), where, clock.millis());
-        String party = share.party().id();
+        PartyId party = share.party().id();
         return cache.ifPresent(ReadModelQueries.AUTHORISATIONS, List.of())
                 .flatMap(all -> authorisation(all, party, scope))
                 .filter(cached -> fit(cached, scope) == MISFITS.size())
@@ -58,7 +60,7 @@ public class AuthorisationChooser {
     }
 
     Optional<MovementRefusal> refusal(
-            AuthorisableAct act, Optional<PlaceInput> where, Party partner, Set<String> products) {
+            AuthorisableAct act, Optional<PlaceInput> where, Party partner, Set<ProductId> products) {
         return refusal(
                 cache.get(
                         ReadModelQueries.AUTHORISATIONS,
@@ -68,7 +70,7 @@ public class AuthorisationChooser {
                 new RequiredScope(act, products, where, clock.millis()));
     }
 
-    static Optional<MovementRefusal> refusal(List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
+    static Optional<MovementRefusal> refusal(List<CertifiedAuthorisation> all, PartyId party, RequiredScope scope) {
         Optional<CertifiedAuthorisation> best = authorisation(all, party, scope);
         if (best.isEmpty()) {
             return Optional.of(new MovementRefusal("", NEVER_AUTHORISED));
@@ -94,11 +96,11 @@ public class AuthorisationChooser {
     }
 
     /** What an authorisation has to cover. */
-    record RequiredScope(AuthorisableAct act, Set<String> products, Optional<PlaceInput> where, long time) {}
+    record RequiredScope(AuthorisableAct act, Set<ProductId> products, Optional<PlaceInput> where, long time) {}
 
     /** The authorisation that fits best, the newest among equals; empty when the party never had one. */
     static Optional<CertifiedAuthorisation> authorisation(
-            List<CertifiedAuthorisation> all, String party, RequiredScope scope) {
+            List<CertifiedAuthorisation> all, PartyId party, RequiredScope scope) {
         return all.stream()
                 .filter(auth -> auth.toParty().equals(party))
                 .max(Comparator.comparingInt((CertifiedAuthorisation auth) -> fit(auth, scope))

@@ -10,6 +10,8 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -145,7 +147,7 @@ public class EventRecorder {
 
         private final String subject;
         private final EventDetailsFactory.Series details;
-        private final Map<String, StatementBatchPartitioner> byParty = new LinkedHashMap<>();
+        private final Map<PartyId, StatementBatchPartitioner> byParty = new LinkedHashMap<>();
         private boolean neverAuthorised;
         private int items;
 
@@ -211,7 +213,7 @@ public class EventRecorder {
         // a gate knows only the codes of its own organisation
         return withContents(shares.stream().filter(SelectionBrandShare::own).toList())
                 .flatMap(items -> gated.failedAmong(items).stream())
-                .map(part -> ItemRangeOrUnit.items(part.batch(), part.index(), part.index()))
+                .map(part -> ItemRangeOrUnit.items(new BatchRef(part.batch()), part.index(), part.index()))
                 .map(part -> MovementObstacle.of(MovementRefusalReason.FAILED_AT_GATE, part, "")
                         .refusal())
                 .toList();

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.recording;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.ItemReference;
 import java.util.Collection;
@@ -11,7 +12,7 @@ import java.util.List;
  */
 public interface GateRequiredParts {
     /** Whether one of these products has an open gate. */
-    boolean hasOpenGate(Collection<String> products);
+    boolean hasOpenGate(Collection<ProductId> products);
 
     /** Those of these items that failed their specification at a gate, and that nobody has let in. */
     List<ItemReference> failedAmong(BatchItems items);

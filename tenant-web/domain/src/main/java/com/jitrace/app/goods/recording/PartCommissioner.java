@@ -8,6 +8,9 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.UnauthorisedRegion;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -47,14 +50,14 @@ public class PartCommissioner {
      * @param doc commitment of the record, 64 hex digits
      * @param isDelivery whether a supplier made them, so that they are not in the signer's stock until it has received them
      */
-    public record Piece(String ref, int first, int last, String doc, boolean isDelivery) {
+    public record Piece(BatchRef ref, int first, int last, String doc, boolean isDelivery) {
         int count() {
             return new IndexSpan(first, last).count();
         }
     }
 
     /** The party that signs, and the product. */
-    public record Role(Party party, boolean own, String product) {}
+    public record Role(Party party, boolean own, ProductId product) {}
 
     private final AccessCheckedCodeResolver accessCheckedCodeResolver;
     private final EventRecorder eventRecorder;
@@ -102,7 +105,7 @@ public class PartCommissioner {
     }
 
     /** A batch, if the organisation works for its brand. */
-    public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
+    public Optional<IssuedBatch> findBatch(OrganisationId self, BatchRef ref) {
         return accessCheckedCodeResolver.findBatch(self, ref);
     }
 
@@ -138,17 +141,18 @@ public class PartCommissioner {
     }
 
     /** The entries for one batch. Nobody may sign for a supplier, so its customer ships a delivery to itself. */
-    public static List<Statement> entries(String signer, List<Piece> pieces, EventDetails details) {
+    public static List<Statement> entries(PartyId signer, List<Piece> pieces, EventDetails details) {
         List<Statement> statements = new ArrayList<>();
         pieces.forEach(piece -> statements.add(new CommissionStatement(
                 new EventGoods.Loose(List.of(items(piece))), Optional.empty(), details.withDoc(piece.doc()))));
         ItemListJoiner.portions(ItemListJoiner.joined(
                         pieces.stream().filter(Piece::isDelivery).map(PartCommissioner::items)))
-                .forEach(some -> statements.add(new ShipStatement(new EventGoods.Loose(some), signer, details)));
+                .forEach(
+                        some -> statements.add(new ShipStatement(new EventGoods.Loose(some), signer.value(), details)));
         return statements;
     }
 
     private static BatchItems items(Piece piece) {
-        return new BatchItems(piece.ref(), IndexRanges.of(piece.first(), piece.last()));
+        return new BatchItems(piece.ref().value(), IndexRanges.of(piece.first(), piece.last()));
     }
 }

@@ -9,6 +9,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -110,7 +111,7 @@ public class AccessCheckedCodeResolver {
     }
 
     /** A batch, if this organisation works for its brand. */
-    public Optional<IssuedBatch> findBatch(OrganisationId self, String ref) {
+    public Optional<IssuedBatch> findBatch(OrganisationId self, BatchRef ref) {
         return codeLookup.findBatch(ref).filter(item -> worksFor(self, item.brand()));
     }
 

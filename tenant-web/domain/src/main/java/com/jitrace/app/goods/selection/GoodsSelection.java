@@ -3,6 +3,7 @@ package com.jitrace.app.goods.selection;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
@@ -91,7 +92,7 @@ public sealed interface GoodsSelection {
     }
 
     /** Items first…last (both included, counted from 0) of one batch. */
-    record Range(String ref, int first, int last) implements GoodsSelection {
+    record Range(BatchRef ref, int first, int last) implements GoodsSelection {
         public IndexSpan span() {
             return new IndexSpan(first, last);
         }

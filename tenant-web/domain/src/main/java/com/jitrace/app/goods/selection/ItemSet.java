@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.selection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.BatchItems;
@@ -15,42 +16,42 @@ import java.util.TreeMap;
 public final class ItemSet {
     public static final ItemSet NONE = new ItemSet(Map.of());
 
-    private final Map<String, BitSet> byRef;
+    private final Map<BatchRef, BitSet> byRef;
 
-    private ItemSet(Map<String, BitSet> byRef) {
+    private ItemSet(Map<BatchRef, BitSet> byRef) {
         this.byRef = byRef;
     }
 
     public static ItemSet of(List<ItemNumberRange> stretches) {
-        Map<String, BitSet> all = new TreeMap<>();
+        Map<BatchRef, BitSet> all = new TreeMap<>();
         stretches.forEach(
                 one -> all.computeIfAbsent(one.ref(), ref -> new BitSet()).set(one.first(), one.last() + 1));
         return new ItemSet(all);
     }
 
-    public static ItemSet of(String ref, int first, int last) {
+    public static ItemSet of(BatchRef ref, int first, int last) {
         return of(List.of(new ItemNumberRange(ref, first, last)));
     }
 
     /** A bit is an item's index. */
-    public static ItemSet of(String ref, BitSet items) {
+    public static ItemSet of(BatchRef ref, BitSet items) {
         return items.isEmpty() ? NONE : new ItemSet(Map.of(ref, (BitSet) items.clone()));
     }
 
     /** The same for several batches, by their refs. */
-    public static ItemSet of(Map<String, BitSet> items) {
+    public static ItemSet of(Map<BatchRef, BitSet> items) {
         return NONE.or(new ItemSet(items));
     }
 
     /** The indices of its items in this batch. */
-    public BitSet indices(String ref) {
+    public BitSet indices(BatchRef ref) {
         return (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
     }
 
     public static ItemSet ofItems(List<BatchItems> items) {
         return of(items.stream()
                 .flatMap(some -> some.ranges().ranges().stream()
-                        .map(range -> new ItemNumberRange(some.batch(), range.first(), range.last())))
+                        .map(range -> new ItemNumberRange(new BatchRef(some.batch()), range.first(), range.last())))
                 .toList());
     }
 
@@ -71,10 +72,10 @@ public final class ItemSet {
     }
 
     private ItemSet with(ItemSet other, Change change) {
-        Map<String, BitSet> all = new TreeMap<>();
-        Set<String> refs = new java.util.TreeSet<>(byRef.keySet());
+        Map<BatchRef, BitSet> all = new TreeMap<>();
+        Set<BatchRef> refs = new java.util.TreeSet<>(byRef.keySet());
         refs.addAll(other.byRef.keySet());
-        for (String ref : refs) {
+        for (BatchRef ref : refs) {
             BitSet mine = (BitSet) byRef.getOrDefault(ref, new BitSet()).clone();
             change.to(mine, other.byRef.getOrDefault(ref, new BitSet()));
             if (!mine.isEmpty()) {
@@ -84,7 +85,7 @@ public final class ItemSet {
         return new ItemSet(all);
     }
 
-    public boolean contains(String ref, IndexSpan span) {
+    public boolean contains(BatchRef ref, IndexSpan span) {
         BitSet bits = byRef.get(ref);
         return bits != null && bits.nextClearBit(span.first()) > span.last();
     }
@@ -97,7 +98,7 @@ public final class ItemSet {
         return byRef.values().stream().mapToInt(BitSet::cardinality).sum();
     }
 
-    public Set<String> refs() {
+    public Set<BatchRef> refs() {
         return Set.copyOf(byRef.keySet());
     }
 
@@ -118,7 +119,8 @@ public final class ItemSet {
     public List<BatchItems> items() {
         return byRef.entrySet().stream()
                 .map(e -> new BatchItems(
-                        e.getKey(), IndexRanges.ofIndices(e.getValue().stream().toArray())))
+                        e.getKey().value(),
+                        IndexRanges.ofIndices(e.getValue().stream().toArray())))
                 .toList();
     }
 }

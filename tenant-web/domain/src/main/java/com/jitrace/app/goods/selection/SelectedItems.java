@@ -6,6 +6,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -25,13 +27,13 @@ public final class SelectedItems {
     private static final Pattern UNIT = Pattern.compile("[0-9a-fA-F]{32}");
 
     /** One brand's share of the selection. */
-    record OfBrand(List<BatchItems> items, Set<String> products, int count) {}
+    record OfBrand(List<BatchItems> items, Set<ProductId> products, int count) {}
 
-    private final Map<OrganisationId, Map<String, TreeSet<Integer>>> indices =
+    private final Map<OrganisationId, Map<BatchRef, TreeSet<Integer>>> indices =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-    private final Map<OrganisationId, Map<String, IndexRanges>> ranges =
+    private final Map<OrganisationId, Map<BatchRef, IndexRanges>> ranges =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
-    private final Map<OrganisationId, Set<String>> products =
+    private final Map<OrganisationId, Set<ProductId>> products =
             new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
     private final List<MovementRefusal> refusals = new ArrayList<>();
 
@@ -131,7 +133,7 @@ public final class SelectedItems {
         }
         for (BatchItems some : items) {
             accessCheckedCodeResolver
-                    .findBatch(self, some.batch())
+                    .findBatch(self, new BatchRef(some.batch()))
                     .ifPresentOrElse(
                             batch -> add(batch, some.ranges()),
                             () -> refusals.add(new MovementRefusal(some.batch(), "capture.unknown-batch")));
@@ -147,11 +149,11 @@ public final class SelectedItems {
             GoodsSelection.Range range, OrganisationId self, AccessCheckedCodeResolver accessCheckedCodeResolver) {
         Optional<IssuedBatch> batch = accessCheckedCodeResolver.findBatch(self, range.ref());
         if (batch.isEmpty()) {
-            refusals.add(new MovementRefusal(range.ref(), "capture.unknown-batch"));
+            refusals.add(new MovementRefusal(range.ref().value(), "capture.unknown-batch"));
         } else if (range.first() < 0
                 || range.last() < range.first()
                 || range.last() >= batch.get().batchCount()) {
-            refusals.add(new MovementRefusal(range.ref(), "capture.range"));
+            refusals.add(new MovementRefusal(range.ref().value(), "capture.range"));
         } else {
             add(batch.get(), IndexRanges.of(range.first(), range.last()));
         }
@@ -164,14 +166,14 @@ public final class SelectedItems {
     Map<OrganisationId, OfBrand> byBrand() {
         Map<OrganisationId, OfBrand> out = new TreeMap<>(java.util.Comparator.comparing(OrganisationId::value));
         products.forEach((brand, ofBrand) -> {
-            Map<String, IndexRanges> all = new TreeMap<>(ranges.getOrDefault(brand, Map.of()));
+            Map<BatchRef, IndexRanges> all = new TreeMap<>(ranges.getOrDefault(brand, Map.of()));
             indices.getOrDefault(brand, Map.of())
                     .forEach((ref, some) -> all.put(
                             ref,
                             IndexRanges.ofIndices(
                                     some.stream().mapToInt(Integer::intValue).toArray())));
             List<BatchItems> items = all.entrySet().stream()
-                    .map(e -> new BatchItems(e.getKey(), e.getValue()))
+                    .map(e -> new BatchItems(e.getKey().value(), e.getValue()))
                     .toList();
             out.put(
                     brand,

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.selection;
 
 import com.jitrace.app.goods.expected.ItemListJoiner;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  * @param products the products of the items
  * @param count number of items
  */
-public record SelectionBrandShare(Party party, boolean own, EventGoods goods, Set<String> products, int count) {
+public record SelectionBrandShare(Party party, boolean own, EventGoods goods, Set<ProductId> products, int count) {
     /** The items by their names; empty for a unit. */
     public List<BatchItems> items() {
         return goods instanceof EventGoods.Loose loose ? loose.items() : List.of();
@@ -44,7 +45,7 @@ public record SelectionBrandShare(Party party, boolean own, EventGoods goods, Se
 
     /** Joins several shares of one brand. The result needs an authorisation that covers every product. */
     public static SelectionBrandShare together(EventGoods goods, List<SelectionBrandShare> parts) {
-        Set<String> products = new TreeSet<>();
+        Set<ProductId> products = new TreeSet<>();
         parts.forEach(part -> products.addAll(part.products()));
         SelectionBrandShare first = parts.get(0);
         return new SelectionBrandShare(
@@ -78,7 +79,7 @@ public record SelectionBrandShare(Party party, boolean own, EventGoods goods, Se
                 : ItemListJoiner.joined(shares.stream().flatMap(share -> share.items().stream()));
     }
 
-    static List<SelectionBrandShare> portions(Party party, Set<String> products, List<BatchItems> items) {
+    static List<SelectionBrandShare> portions(Party party, Set<ProductId> products, List<BatchItems> items) {
         boolean own = party.tenant().equals(party.organisation());
         return ItemListJoiner.portions(items).stream()
                 .map(some -> new SelectionBrandShare(

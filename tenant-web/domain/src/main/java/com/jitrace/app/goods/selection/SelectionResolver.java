@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -146,7 +147,7 @@ public class SelectionResolver {
             Consumer<MovementRefusal> wrong) {
         List<BatchItems> items = content.map(UnitContentFinder.Content::items).orElse(List.of());
         List<IssuedBatch> batches = items.stream()
-                .flatMap(some -> accessCheckedCodeResolver.findBatch(self, some.batch()).stream())
+                .flatMap(some -> accessCheckedCodeResolver.findBatch(self, new BatchRef(some.batch())).stream())
                 .toList();
         if (batches.isEmpty()) {
             wrong.accept(new MovementRefusal(

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.serial;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.util.List;
 
@@ -11,11 +13,11 @@ public record AuthorisedProducers(List<CertifiedAuthorisation> authorisations, l
                 .toList();
     }
 
-    public boolean makes(String party, String product) {
+    public boolean makes(PartyId party, ProductId product) {
         return authorisations.stream().anyMatch(one -> one.toParty().equals(party) && one.covers(product));
     }
 
-    public boolean makesAny(String party) {
+    public boolean makesAny(PartyId party) {
         return authorisations.stream().anyMatch(one -> one.toParty().equals(party));
     }
 }

@@ -1,5 +1,9 @@
 package com.jitrace.app.goods.serial;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
+
 /**
  * A list of serials, which the items of one batch get in its order.
  *
@@ -8,13 +12,13 @@ package com.jitrace.app.goods.serial;
  * @param party the partner that brought them, or ""
  */
 public record SerialAdoption(
-        String ref,
+        BatchRef ref,
         String anchor,
-        String productId,
+        ProductId productId,
         String gtin,
         boolean withGtin,
         boolean guessable,
-        String party,
+        PartyId party,
         int count,
         Stage state,
         long createdAt) {

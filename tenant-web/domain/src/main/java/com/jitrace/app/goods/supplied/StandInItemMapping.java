@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.supplied;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.ItemReference;
@@ -13,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param takenBack the stand-ins whose pairs have ended
  */
-public record StandInItemMapping(String ref, IndexRanges items, String standInRef, BitSet takenBack) {
+public record StandInItemMapping(BatchRef ref, IndexRanges items, BatchRef standInRef, BitSet takenBack) {
 
     /** The index of each stand-in's original. */
     public int[] originals() {
@@ -54,7 +55,7 @@ public record StandInItemMapping(String ref, IndexRanges items, String standInRe
         int before = 0;
         for (IndexRanges.Range range : items.ranges()) {
             if (range.first() <= original && original <= range.last()) {
-                return Optional.of(new ItemReference(standInRef, before + original - range.first()))
+                return Optional.of(new ItemReference(standInRef.value(), before + original - range.first()))
                         .filter(standIn -> !takenBack.get(standIn.index()));
             }
             before += range.count();

@@ -1,5 +1,8 @@
 package com.jitrace.app.goods.supplied;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.chain.entry.BatchItems;
@@ -27,10 +30,11 @@ public class StandInPairingRepository {
     }
 
     /** The batches of a product from which this party has supplied items, unless that was voided. */
-    public List<String> standingBatches(String party, String productId) {
+    public List<BatchRef> standingBatches(PartyId party, ProductId productId) {
         return Sql.of("SELECT DISTINCT ref FROM supply_link WHERE party = ? AND voided_at = 0", party)
                 .texts(session)
                 .stream()
+                .map(BatchRef::new)
                 .filter(ref -> readModelQueries
                         .batch(ref)
                         .filter(batch -> batch.productId().equals(productId))
@@ -38,17 +42,19 @@ public class StandInPairingRepository {
                 .toList();
     }
 
-    public void voidAll(String party, String ref, long now) {
+    public void voidAll(PartyId party, BatchRef ref, long now) {
         Sql.of("UPDATE supply_link SET voided_at = ? WHERE party = ? AND ref = ? AND voided_at = 0", now, party, ref)
                 .execute(session);
     }
 
     /** The parties whose voided supplies of any of these items are still in their customers' records. */
-    public List<String> voidedSuppliers(BatchItems items) {
+    public List<PartyId> voidedSuppliers(BatchItems items) {
         return Sql.of("SELECT * FROM supply_link WHERE ref = ? AND voided_at > 0", items.batch())
                 .list(
                         session,
-                        row -> Map.entry(row.getString("party"), pairing(row).supplied()))
+                        row -> Map.entry(
+                                new PartyId(row.getString("party")),
+                                pairing(row).supplied()))
                 .stream()
                 .filter(link -> items.ranges().ranges().stream()
                         .anyMatch(range -> !link.getValue()
@@ -59,7 +65,7 @@ public class StandInPairingRepository {
     }
 
     /** Empty if it was voided. */
-    public Optional<StandInItemMapping> standing(String standInRef) {
+    public Optional<StandInItemMapping> standing(BatchRef standInRef) {
         return Sql.of("SELECT * FROM supply_link WHERE stand_in_ref = ? AND voided_at = 0", standInRef)
                 .first(session, StandInPairingRepository::pairing);
     }
@@ -67,9 +73,9 @@ public class StandInPairingRepository {
     /** Reads a row that has the columns of {@code supply_link}. */
     public static StandInItemMapping pairing(ResultSet row) throws SQLException {
         return new StandInItemMapping(
-                row.getString("ref"),
+                new BatchRef(row.getString("ref")),
                 IndexRanges.parse(row.getString("items")),
-                row.getString("stand_in_ref"),
+                new BatchRef(row.getString("stand_in_ref")),
                 BitSet.valueOf(row.getBytes("taken_back")));
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.supplied;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
@@ -26,7 +28,7 @@ public class SupplyLinkRepository {
     }
 
     /** Repeatable. */
-    public void add(String party, StandInItemMapping pairs) {
+    public void add(PartyId party, StandInItemMapping pairs) {
         Sql.of(
                         "INSERT INTO supply_link (stand_in_ref, party, ref, first_index, last_index, items, taken_back) VALUES (?, '') ON DUPLICATE KEY UPDATE ref = ref",
                         List.of(
@@ -56,42 +58,42 @@ public class SupplyLinkRepository {
     }
 
     /** Empty if its supply was voided. */
-    public Optional<ItemReference> standInOf(String ref, int index) {
+    public Optional<ItemReference> standInOf(BatchRef ref, int index) {
         return where(standing(ref, new IndexSpan(index, index))).stream()
                 .flatMap(pairs -> pairs.standInOf(index).stream())
                 .findFirst();
     }
 
     /** Those of these items that are with a customer by a supply that stands, and perhaps their neighbours. */
-    public BitSet supplied(String ref, IndexSpan items) {
+    public BitSet supplied(BatchRef ref, IndexSpan items) {
         BitSet all = new BitSet();
         where(standing(ref, items)).forEach(pairs -> all.or(pairs.supplied()));
         return all;
     }
 
     /** The stand-ins of a new pairing whose originals this customer has sent back before. */
-    public BitSet sentBackBefore(String party, StandInItemMapping next) {
+    public BitSet sentBackBefore(PartyId party, StandInItemMapping next) {
         BitSet returned = new BitSet();
         where(Sql.of("came_back AND party = ? AND ?", party, overlapping(next.ref(), next.span())))
                 .forEach(pairs -> returned.or(pairs.originalsOf(pairs.takenBack())));
         return next.standInsOf(returned::get);
     }
 
-    public List<String> parties() {
-        return Sql.of("SELECT DISTINCT party FROM supply_link ORDER BY party").texts(session);
+    public List<PartyId> parties() {
+        return Sql.of("SELECT DISTINCT party FROM supply_link ORDER BY party").ids(session, PartyId::new);
     }
 
-    public List<StandInItemMapping> issuedTo(String party, Collection<String> refs) {
+    public List<StandInItemMapping> issuedTo(PartyId party, Collection<BatchRef> refs) {
         return where(Sql.of("issued AND party = ? AND ref IN (?)", party, refs));
     }
 
     /** Those whose stand-ins the chain has. */
-    public List<StandInItemMapping> voided(String party) {
+    public List<StandInItemMapping> voided(PartyId party) {
         return where(Sql.of("issued AND voided_at > 0 AND party = ?", party));
     }
 
     /** Whether one of these parties has supplied the item, and that was voided. */
-    public boolean isVoided(Collection<String> parties, String ref, int index) {
+    public boolean isVoided(Collection<PartyId> parties, BatchRef ref, int index) {
         return where(Sql.of(
                         "voided_at > 0 AND party IN (?) AND ?", parties, overlapping(ref, new IndexSpan(index, index))))
                 .stream()
@@ -104,11 +106,11 @@ public class SupplyLinkRepository {
                 .first(session, row -> row.getLong("voided_at"));
     }
 
-    private static Sql standing(String ref, IndexSpan items) {
+    private static Sql standing(BatchRef ref, IndexSpan items) {
         return Sql.of("voided_at = 0 AND ?", overlapping(ref, items));
     }
 
-    private static Sql overlapping(String ref, IndexSpan items) {
+    private static Sql overlapping(BatchRef ref, IndexSpan items) {
         return Sql.of("ref = ? AND first_index <= ? AND last_index >= ?", ref, items.last(), items.first());
     }
 

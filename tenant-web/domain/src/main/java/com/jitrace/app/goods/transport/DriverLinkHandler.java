@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.grantor.AccessGrantor;
 import com.jitrace.app.organisation.grantor.AccessGrantorValidityQueries;
@@ -38,7 +39,9 @@ class DriverLinkHandler implements SecretLinkHandler<String> {
     @Override
     public Optional<String> open(SecretLink link) {
         return Optional.of(link.detail())
-                .filter(party -> partnershipService.states(List.of(party)).apply(party) != PartnershipState.ENDED)
+                .filter(party ->
+                        partnershipService.states(List.of(new PartyId(party))).apply(new PartyId(party))
+                                != PartnershipState.ENDED)
                 .filter(party -> accessGrantorValidityQueries.holdsLink(AccessGrantor.of(link), LINK_MAKERS));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -92,7 +93,7 @@ public class DriverLinkService {
                     NewSecretLink wanted = accessGrantorValidityQueries
                             .ofLink(unitOfWork.user())
                             .newLink(SecretLinkPurpose.DRIVER, transport)
-                            .withDetail(found.party())
+                            .withDetail(found.party().value())
                             .withSecretPrefix(transport);
                     SecretLinkService.IssuedLink link = databases.inTransaction(
                             found.brand(),
@@ -113,12 +114,12 @@ public class DriverLinkService {
                                 found.brand(), () -> openLinks(found.transport().id()))
                         .stream()
                         .flatMap(link -> driverLinkHandler.open(link).stream())
-                        .anyMatch(party -> !party.equals(found.party()));
+                        .anyMatch(party -> !party.equals(found.party().value()));
     }
 
     /** Ends the link if this party gave it out; in the transaction of the transport's brand. */
-    void endLinkOf(String party, String transport) {
-        if (openLinks(transport).stream().anyMatch(link -> link.detail().equals(party))) {
+    void endLinkOf(PartyId party, String transport) {
+        if (openLinks(transport).stream().anyMatch(link -> link.detail().equals(party.value()))) {
             secretLinkService.end(SecretLinkPurpose.DRIVER, transport);
         }
     }
@@ -142,17 +143,18 @@ public class DriverLinkService {
                 .brandOf(id)
                 .flatMap(brand -> secretLinkService
                         .openAt(brand, token, driverLinkHandler)
+                        .map(PartyId::new)
                         .flatMap(party -> write(brand, id, party, reader.apply(zoneOf(party)))));
     }
 
-    private Optional<ZoneId> zoneOf(String party) {
+    private Optional<ZoneId> zoneOf(PartyId party) {
         return organisationDirectory
                 .partyById(party)
                 .flatMap(grantor -> databases.readOnly(grantor.organisation(), siteFinder::chosenZone));
     }
 
     private Optional<AddedWaypoints> write(
-            OrganisationId brand, String id, String party, List<ReportedPosition> positions) {
+            OrganisationId brand, String id, PartyId party, List<ReportedPosition> positions) {
         Instant now = Instant.ofEpochMilli(unitOfWork.now());
         return databases.inTransaction(
                 brand,

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.NearestTownFinder;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -34,7 +35,7 @@ public class EndedTransportQueries {
      *
      * @param shipments the log indices of the entries that shipped the item
      */
-    public Optional<LastPosition> lastPosition(String ref, int index, List<Long> shipments, long now) {
+    public Optional<LastPosition> lastPosition(BatchRef ref, int index, List<Long> shipments, long now) {
         if (shipments.isEmpty()
                 || !cache.get(
                         ANY_POSITION,

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -68,7 +69,7 @@ class OpenShipmentFinder {
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
         long lastLeaf = databases.readOnly(brand, itemEventRepository::lastLeaf);
-        Map<List<String>, List<Left>> byRoute = databases.readOnly(brand, () -> onTheWay(party, lastLeaf)).stream()
+        Map<List<PartyId>, List<Left>> byRoute = databases.readOnly(brand, () -> onTheWay(party, lastLeaf)).stream()
                 .collect(Collectors.groupingBy(
                         left -> List.of(left.shipped().author(), left.shipped().toParty())));
         return new Found(
@@ -89,7 +90,7 @@ class OpenShipmentFinder {
                         .set(run.firstIndex(), run.lastIndex() + 1));
         List<Left> all = new ArrayList<>();
         for (TransportedGoodsRepository.Shipped row : rows) {
-            BitSet items = moving.getOrDefault(row.ref() + row.toParty(), new BitSet());
+            BitSet items = moving.getOrDefault(row.ref().value() + row.toParty(), new BitSet());
             boolean own = party.tenant().equals(party.organisation())
                     || List.of(row.author(), row.toParty()).contains(party.id());
             if (own && !row.taken()) {
@@ -141,7 +142,7 @@ class OpenShipmentFinder {
         });
     }
 
-    private String name(OrganisationId brand, String party) {
+    private String name(OrganisationId brand, PartyId party) {
         return databases
                 .readOnly(brand, () -> partnershipRepository.name(party))
                 .orElseGet(() -> organisationDirectory.find(brand).orElseThrow().name());

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.List;
 
@@ -11,9 +12,9 @@ import java.util.List;
  */
 public record ShipmentWithoutTransport(
         OrganisationId brand,
-        String sender,
+        PartyId sender,
         String senderName,
-        String receiver,
+        PartyId receiver,
         String receiverName,
         String despatch,
         long shippedAt,

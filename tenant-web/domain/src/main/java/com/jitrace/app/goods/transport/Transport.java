@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +21,11 @@ import java.util.Optional;
  */
 public record Transport(
         String id,
-        String sender,
+        PartyId sender,
         String senderName,
-        String receiver,
+        PartyId receiver,
         String receiverName,
-        String forwarder,
+        PartyId forwarder,
         String forwarderName,
         String trackingNumber,
         boolean byAir,

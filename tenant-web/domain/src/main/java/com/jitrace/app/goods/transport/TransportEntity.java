@@ -3,6 +3,7 @@ package com.jitrace.app.goods.transport;
 import static com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter.millis;
 import static java.util.Objects.requireNonNullElse;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
 import com.jitrace.app.organisation.persistence.ZeroAsNullMillisConverter;
@@ -118,9 +119,9 @@ public class TransportEntity {
         ShipmentWithoutTransport first =
                 Collections.min(shipments, Comparator.comparingLong(ShipmentWithoutTransport::shippedAt));
         this.id = id;
-        this.sender = first.sender();
+        this.sender = first.sender().value();
         this.senderName = first.senderName();
-        this.receiver = first.receiver();
+        this.receiver = first.receiver().value();
         this.receiverName = first.receiverName();
         this.items =
                 shipments.stream().mapToInt(ShipmentWithoutTransport::items).sum();
@@ -133,7 +134,7 @@ public class TransportEntity {
     }
 
     void forwardBy(ForwarderDetails wanted) {
-        forwarder = emptyAsNull(wanted.partner());
+        forwarder = emptyAsNull(wanted.partner().value());
         forwarderName = emptyAsNull(wanted.name());
         trackingNumber = emptyAsNull(wanted.trackingNumber());
         byAir = wanted.byAir();
@@ -213,11 +214,11 @@ public class TransportEntity {
     Transport snapshot() {
         return new Transport(
                 id,
-                sender,
+                new PartyId(sender),
                 senderName,
-                receiver,
+                new PartyId(receiver),
                 receiverName,
-                requireNonNullElse(forwarder, ""),
+                new PartyId(requireNonNullElse(forwarder, "")),
                 requireNonNullElse(forwarderName, ""),
                 requireNonNullElse(trackingNumber, ""),
                 byAir,

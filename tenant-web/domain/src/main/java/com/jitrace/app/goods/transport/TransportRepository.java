@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -21,7 +22,7 @@ public interface TransportRepository {
     }
 
     /** Lets a transport be found by its id, and by this forwarder. Unlike the other methods, it works in the control database. */
-    default void announce(String id, OrganisationId brand, String forwarder, long now) {
+    default void announce(String id, OrganisationId brand, PartyId forwarder, long now) {
         Sql.of(
                         "REPLACE INTO transport_brand (id, brand_id, forwarder, changed_at) VALUES (?)",
                         List.of(id, brand.value(), forwarder, now))

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -85,7 +86,7 @@ public class TransportService {
                 OpenShipmentFinder.Found found = openShipmentFinder.of(party);
                 found.shipments().stream()
                         .filter(chosen)
-                        .collect(Collectors.groupingBy(one -> one.sender() + one.receiver()))
+                        .collect(Collectors.groupingBy(one -> one.sender().value() + one.receiver()))
                         .values()
                         .forEach(together -> store(party, together, found.lastLeaf(), forwarding)
                                 .ifPresent(ids::add));
@@ -105,7 +106,8 @@ public class TransportService {
             if (!transportedGoodsRepository.lockUntaken(together)) {
                 return Optional.empty();
             }
-            transportRepository.add(new TransportEntity(id, together, forwarding, opener.id(), lastLeaf, now()));
+            transportRepository.add(
+                    new TransportEntity(id, together, forwarding, opener.id().value(), lastLeaf, now()));
             transportedGoodsRepository.add(id, together);
             // of a new transport, only the higher speed is logged
             changes(
@@ -128,7 +130,7 @@ public class TransportService {
                         : withChecked(typed, Optional.of(found.transport()), forwarding -> change(found, forwarding)));
     }
 
-    private void announce(String id, OrganisationId brand, String forwarder) {
+    private void announce(String id, OrganisationId brand, PartyId forwarder) {
         databases.inControlTransaction(() -> {
             transportRepository.announce(id, brand, forwarder, unitOfWork.now());
             return true;

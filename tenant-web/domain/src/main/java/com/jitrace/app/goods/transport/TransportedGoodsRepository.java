@@ -1,5 +1,7 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.EntryCertifiedEvent;
@@ -15,16 +17,16 @@ public class TransportedGoodsRepository {
     record Shipped(
             long leafIndex,
             String entry,
-            String author,
-            String toParty,
+            PartyId author,
+            PartyId toParty,
             long shippedAt,
-            String ref,
+            BatchRef ref,
             int firstIndex,
             int lastIndex,
             String viaUnit,
             boolean taken) {}
 
-    record Moving(String ref, int firstIndex, int lastIndex, String addressee) {}
+    record Moving(BatchRef ref, int firstIndex, int lastIndex, String addressee) {}
 
     private final Session session;
 

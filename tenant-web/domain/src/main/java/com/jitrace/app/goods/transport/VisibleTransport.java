@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 
 /**
@@ -10,13 +11,13 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
  * @param asBrand whether the goods are its own
  */
 public record VisibleTransport(
-        OrganisationId brand, Transport transport, String party, boolean asForwarder, boolean asBrand) {
+        OrganisationId brand, Transport transport, PartyId party, boolean asForwarder, boolean asBrand) {
     /** Whether it may loosen or end the watch. Where the opener is not known, sender and receiver both may. */
     public boolean ownsWatch() {
         return asBrand
                 || (!asForwarder
                         && (transport.openedBy().isEmpty()
-                                || transport.openedBy().equals(party)));
+                                || transport.openedBy().equals(party.value())));
     }
 
     /** A forwarder that is a partner reports the positions, so replacing it would silence the watch. */

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.transport;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -121,12 +122,12 @@ public class VisibleTransportQueries {
                 .distinct();
     }
 
-    private static String partyAt(OrganisationId brand, List<Party> own) {
+    private static PartyId partyAt(OrganisationId brand, List<Party> own) {
         return own.stream()
                 .filter(one -> one.tenant().equals(brand))
                 .map(Party::id)
                 .findFirst()
-                .orElse("");
+                .orElse(PartyId.NONE);
     }
 
     private Sql visible(OrganisationId brand, List<Party> own, Sql condition) {
@@ -143,7 +144,7 @@ public class VisibleTransportQueries {
 
     private Stream<VisibleTransport> in(OrganisationId brand, List<Party> own, Sql condition, int rowsMax) {
         boolean isBrand = brand.equals(unitOfWork.user().organisation());
-        String party = partyAt(brand, own);
+        PartyId party = partyAt(brand, own);
         Sql visible = visible(brand, own, condition);
         return databases
                 .readOnly(

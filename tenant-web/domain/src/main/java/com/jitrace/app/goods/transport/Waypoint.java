@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.CanonicalJson;
 
 /**
@@ -22,7 +23,7 @@ public record Waypoint(
         int longitude,
         int accuracy,
         WaypointSource source,
-        String party,
+        PartyId party,
         int jumpKm) {
     private static final double PARTS_PER_DEGREE = 1_000_000;
 
@@ -50,7 +51,7 @@ public record Waypoint(
         return CanonicalJson.EMPTY
                 .with("accuracy", accuracy)
                 .with("at", takenAt)
-                .with("by", party)
+                .with("by", party.value())
                 .with("lat", latitude)
                 .with("lon", longitude)
                 .with("source", source.name())

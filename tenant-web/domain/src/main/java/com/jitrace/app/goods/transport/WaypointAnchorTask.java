@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.transport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -78,7 +79,7 @@ class WaypointAnchorTask implements ScheduledTask {
                 return true;
             });
         }
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         databases.inTransaction(brand, () -> {
             for (WaypointAnchorRepository.OpenNote note :
                     waypointAnchorRepository.lockDueNotes(now, NOTES_PER_RUN_MAX)) {
@@ -89,7 +90,7 @@ class WaypointAnchorTask implements ScheduledTask {
     }
 
     /** Changes nothing while the chain has not decided. */
-    private void advance(OrganisationId brand, String party, WaypointAnchorRepository.OpenNote note) {
+    private void advance(OrganisationId brand, PartyId party, WaypointAnchorRepository.OpenNote note) {
         if (note.outboxId() == 0) {
             waypointAnchorRepository.markSent(
                     note, outbox.addAgain(brand, party, new DocumentCommitmentStatement(note.hash())));

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.transport;
 
 import com.jitrace.app.geo.ImplausibleTravel;
 import com.jitrace.app.geo.ImplausibleTravel.Fix;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,7 +37,7 @@ class WaypointWriter {
     }
 
     AddedWaypoints write(
-            TransportEntity locked, List<ReportedPosition> reported, Waypoint.WaypointSource source, String party) {
+            TransportEntity locked, List<ReportedPosition> reported, Waypoint.WaypointSource source, PartyId party) {
         Transport transport = locked.snapshot();
         long now = clock.millis();
         SortedMap<Integer, LocalisableMessage> refused = new TreeMap<>();

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.unit;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.ListedPartnerJoinedEvent;
@@ -51,12 +52,12 @@ class JoinedPartnerUnitLabelListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String party = event.as(ListedPartnerJoinedEvent.class).party();
+        PartyId party = new PartyId(event.as(ListedPartnerJoinedEvent.class).party());
         // such a shipment may have been submitted before there was anybody to deliver its labels to
         boolean pending = databases.readOnly(brand, () -> outbox.onTheirWay(List.of())).stream()
                 .flatMap(row -> row.statements().stream())
                 .anyMatch(statement ->
-                        statement instanceof ShipStatement ship && ship.to().equals(party));
+                        statement instanceof ShipStatement ship && ship.to().equals(party.value()));
         databases.readOnly(brand, () -> unitRepository.onTheWayTo(party)).stream()
                 .collect(Collectors.groupingBy(
                         unit -> unit.custody().custodian(), Collectors.mapping(PackedUnit::id, Collectors.toList())))

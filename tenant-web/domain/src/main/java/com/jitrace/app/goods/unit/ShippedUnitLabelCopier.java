@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.unit;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** Copies the labels of shipped units to the addressee before the shipment can reach the chain, so that a crash cannot lose them. */
 @ApplicationScoped
 public class ShippedUnitLabelCopier implements PreSubmitDataTransfer {
-    private record Leg(OrganisationId source, String addressee) {}
+    private record Leg(OrganisationId source, PartyId addressee) {}
 
     private final UnitLabelRepository unitLabelRepository;
     private final Databases databases;
@@ -56,10 +57,15 @@ public class ShippedUnitLabelCopier implements PreSubmitDataTransfer {
                 // when a brand orders a partner's stock away, only that partner knows the cases that it has packed
                 Stream.concat(
                                 Stream.of(from),
-                                ship.from().flatMap(organisationDirectory::partyById).map(Party::organisation).stream())
+                                ship
+                                        .from()
+                                        .map(PartyId::new)
+                                        .flatMap(organisationDirectory::partyById)
+                                        .map(Party::organisation)
+                                        .stream())
                         .distinct()
                         .forEach(source -> unitsByLeg
-                                .computeIfAbsent(new Leg(source, ship.to()), first -> new ArrayList<>())
+                                .computeIfAbsent(new Leg(source, new PartyId(ship.to())), first -> new ArrayList<>())
                                 .add(unit.unit()));
             }
         }
@@ -67,7 +73,7 @@ public class ShippedUnitLabelCopier implements PreSubmitDataTransfer {
     }
 
     /** Copies the SSCCs of shipped units, and of the units inside them, to the addressee. */
-    void copy(OrganisationId sender, List<String> sent, String toParty) {
+    void copy(OrganisationId sender, List<String> sent, PartyId toParty) {
         List<UnitLabel> known = databases.inTransaction(
                 sender,
                 () -> unitLabelRepository.findAll(ShippedContents.of(outboxRepository, unitRepository, sent)

@@ -2,6 +2,8 @@ package com.jitrace.app.goods.unit;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -145,7 +147,7 @@ public class UnitLabelRepository {
     }
 
     /** Whether the organisation with these parties may see a unit's contents: it holds the unit, is its addressee, or may see items in it. */
-    public boolean concerns(PackedUnit unit, Set<String> own) {
+    public boolean concerns(PackedUnit unit, Set<PartyId> own) {
 
         List<PackedUnit> around = unitRepository.around(unit.id());
         PackedUnit top = around.get(around.size() - 1);
@@ -172,12 +174,12 @@ public class UnitLabelRepository {
     }
 
     /** The ids of the units that have a number and items of the batch, in the order of their numbers; none for another brand's batch. */
-    public List<String> labelledUnitsOfOwnBatch(String ref) {
+    public List<String> labelledUnitsOfOwnBatch(BatchRef ref) {
         return Sql.of(
                         "SELECT u.id FROM (?) u JOIN unit_label l ON l.unit_id = u.id WHERE l.sscc IS NOT NULL AND EXISTS (SELECT 1 FROM code_batch WHERE ref = ?)"
                                 + " ORDER BY l.sscc, u.id",
-                        UnitStockQueries.withItemsOf(Sql.ascii(ref)),
-                        Sql.ascii(ref))
+                        UnitStockQueries.withItemsOf(new BatchRef(Sql.ascii(ref))),
+                        ref)
                 .texts(session);
     }
 }

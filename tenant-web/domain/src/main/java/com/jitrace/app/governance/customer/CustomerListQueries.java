@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.customer;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -12,7 +13,7 @@ import org.hibernate.Session;
 class CustomerListQueries {
 
     /** @param ended whether it has left the platform */
-    record BrandRow(OrganisationId id, String name, String party, boolean ended) {}
+    record BrandRow(OrganisationId id, String name, PartyId party, boolean ended) {}
 
     private final Session session;
 
@@ -30,7 +31,7 @@ class CustomerListQueries {
                         row -> new BrandRow(
                                 new OrganisationId(row.getString("id")),
                                 row.getString("name"),
-                                row.getString("party"),
+                                new PartyId(row.getString("party")),
                                 row.getBoolean("ended")));
     }
 

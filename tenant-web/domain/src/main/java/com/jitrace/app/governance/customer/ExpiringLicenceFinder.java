@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.customer;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
@@ -40,7 +41,7 @@ public class ExpiringLicenceFinder {
     /** The earliest first, without brands that have left. Anybody can read this on the chain. */
     public List<LicenceEnd> all() {
         long now = clock.millis();
-        Map<String, Long> endByParty = new HashMap<>();
+        Map<PartyId, Long> endByParty = new HashMap<>();
 
         for (OrganisationId operators : databases.readOnlyControl(customerListQueries::operators)) {
             databases

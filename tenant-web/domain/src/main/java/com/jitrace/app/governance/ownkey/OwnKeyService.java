@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.ownkey;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -59,7 +60,7 @@ public class OwnKeyService {
         this.ownKeyChainStateRepository = ownKeyChainStateRepository;
     }
 
-    public String brandParty() {
+    public PartyId brandParty() {
         return organisationDirectory.brandParty(unitOfWork.user().organisation());
     }
 
@@ -103,7 +104,7 @@ public class OwnKeyService {
         } else if (before.pub().isEmpty() && (lost || next.isEmpty())) {
             return new NotChanged("", "ownkey.none");
         }
-        OwnKeyChangeStatement change = new OwnKeyChangeStatement(brandParty(), next, before.seq() + 1, lost);
+        OwnKeyChangeStatement change = new OwnKeyChangeStatement(brandParty().value(), next, before.seq() + 1, lost);
         return unitOfWork.inTransaction(() -> {
             Optional<Long> submission = pendingCountersignatureService.addKeyChange(unitOfWork.user(), change);
             if (submission.isEmpty()) {

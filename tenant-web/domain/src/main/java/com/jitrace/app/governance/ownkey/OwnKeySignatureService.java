@@ -102,7 +102,7 @@ public class OwnKeySignatureService {
                 return List.of(FieldFault.of("signature", "ownkey.signature-bad"));
             }
             pendingCountersignatureService.resume(
-                    decision, new CountersignStatement(decision.partyId(), notAfter, signature));
+                    decision, new CountersignStatement(decision.partyId().value(), notAfter, signature));
             log.recordInTransaction(
                     unitOfWork.user(), SecurityEvent.Kind.OWN_KEY_SIGNED, decision.subject() + " " + submission);
             return List.of();
@@ -128,7 +128,7 @@ public class OwnKeySignatureService {
 
     private String message(HeldDecision decision, long notAfter) {
         byte[] content = CountersignStatement.signed(
-                chain.genesis().chainId(), decision.partyId(), decision.statements(), notAfter);
+                chain.genesis().chainId(), decision.partyId().value(), decision.statements(), notAfter);
         return new String(DomainSeparationTag.COUNTERSIGN.before(content), StandardCharsets.UTF_8);
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,13 +47,13 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
     }
 
     /** Where it may sell now; for a wholesaler or carrier that may not sell, where it may handle goods. An ended partner keeps what it had. */
-    public Set<String> present(String productId, long now) {
+    public Set<String> present(ProductId productId, long now) {
         Set<String> inForce = areas(productId, period -> period.isInForce(now));
         return inForce.isEmpty() ? areas(productId, period -> !period.replaced()) : inForce;
     }
 
     /** The same for an earlier time; empty if it had no territory then. */
-    public Set<String> at(String productId, long time) {
+    public Set<String> at(ProductId productId, long time) {
         return areas(productId, period -> period.includes(time));
     }
 
@@ -93,7 +94,7 @@ public record PartnerTerritory(List<TerritoryPeriod> periods) {
                         && period.until() >= now - OLD_STOCK.toMillis());
     }
 
-    private Set<String> areas(String productId, Predicate<TerritoryPeriod> chosen) {
+    private Set<String> areas(ProductId productId, Predicate<TerritoryPeriod> chosen) {
         List<TerritoryPeriod> own = periods.stream()
                 .filter(chosen)
                 .filter(period -> productId.isEmpty() || period.authorisation().covers(productId))

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.territory;
 
+import com.jitrace.app.identifier.PartyId;
 import java.util.Set;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param replaces the other authorisations whose territories end at that time
  */
 public record TerritoryDecision(
-        String party, String authorisation, Set<String> areas, long from, Set<String> replaces) {
+        PartyId party, String authorisation, Set<String> areas, long from, Set<String> replaces) {
     public TerritoryDecision {
         areas = Set.copyOf(areas);
         replaces = Set.copyOf(replaces);

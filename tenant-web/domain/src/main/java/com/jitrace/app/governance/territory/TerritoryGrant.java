@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.territory;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.AuthoriseStatement;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +45,7 @@ public record TerritoryGrant(AuthoriseStatement authorisation, Set<String> areas
     }
 
     TerritoryDecision row() {
-        return new TerritoryDecision(authorisation.to(), authorisation.auth(), areas, authorisation.from(), Set.of());
+        return new TerritoryDecision(
+                new PartyId(authorisation.to()), authorisation.auth(), areas, authorisation.from(), Set.of());
     }
 }

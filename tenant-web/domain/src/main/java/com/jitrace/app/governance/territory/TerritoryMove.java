@@ -86,7 +86,7 @@ record TerritoryMove(List<CertifiedAuthorisation> authorisations, Set<String> ar
         List<String> regions = TerritoryInput.regionsOf(areas);
         return new AuthoriseStatement(
                 id,
-                old.toParty(),
+                old.toParty().value(),
                 old.products(),
                 old.acts().contains(AuthorisableAct.AUTHORISE.written()) ? AreaHierarchy.withParts(regions) : regions,
                 old.acts().stream()

@@ -1,6 +1,8 @@
 package com.jitrace.app.governance.territory;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.LicenceAndAuthorisationQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -40,36 +42,36 @@ public class TerritoryQueries {
     }
 
     /** Empty for a party that was never authorised. */
-    public PartnerTerritory of(String party) {
+    public PartnerTerritory of(PartyId party) {
         return PartnerTerritory.of(
                 session.createQuery(
                                 "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
-                        .setParameter("party", party)
+                        .setParameter("party", Sql.ascii(party))
                         .list(),
                 territoryRepository.of(party));
     }
 
     /** The same from the cache. */
-    public PartnerTerritory cached(String party) {
+    public PartnerTerritory cached(PartyId party) {
         return cache.get(WHOLE, List.of(party), () -> of(party));
     }
 
     /** The same under these of its authorisations. */
-    public PartnerTerritory of(String party, List<CertifiedAuthorisation> authorisations) {
+    public PartnerTerritory of(PartyId party, List<CertifiedAuthorisation> authorisations) {
         return PartnerTerritory.of(authorisations, territoryRepository.of(party));
     }
 
     /** The same from the cache, for a caller that has the party's authorisations. */
-    public PartnerTerritory cached(String party, List<CertifiedAuthorisation> authorisations) {
+    public PartnerTerritory cached(PartyId party, List<CertifiedAuthorisation> authorisations) {
         return PartnerTerritory.of(
                 authorisations, cache.get(OF_PARTY, List.of(party), () -> territoryRepository.of(party)));
     }
 
     /** The territories of all who have one of these authorisations, by party. */
-    public Map<String, PartnerTerritory> byParty(List<CertifiedAuthorisation> authorisations) {
-        Map<String, List<CertifiedAuthorisation>> given =
+    public Map<PartyId, PartnerTerritory> byParty(List<CertifiedAuthorisation> authorisations) {
+        Map<PartyId, List<CertifiedAuthorisation>> given =
                 authorisations.stream().collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-        Map<String, List<TerritoryDecision>> rows = territoryRepository.of(given.keySet()).stream()
+        Map<PartyId, List<TerritoryDecision>> rows = territoryRepository.of(given.keySet()).stream()
                 .collect(Collectors.groupingBy(TerritoryDecision::party));
         return given.entrySet().stream()
                 .collect(Collectors.toMap(

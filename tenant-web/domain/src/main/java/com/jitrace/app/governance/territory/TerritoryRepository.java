@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.territory;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.ScheduledTask;
 import jakarta.enterprise.context.Dependent;
@@ -13,7 +14,7 @@ import org.hibernate.Session;
 /** The territories in the open database of a brand. Lists have the oldest row first. */
 @Dependent
 class TerritoryRepository {
-    private record Stored(String party, String authorisation, String areas, long fromTime, String replaces) {
+    private record Stored(PartyId party, String authorisation, String areas, long fromTime, String replaces) {
         TerritoryDecision row() {
             return new TerritoryDecision(party, authorisation, words(areas), fromTime, words(replaces));
         }
@@ -67,12 +68,12 @@ class TerritoryRepository {
         return rows(Sql.of("id IN (?)", ids));
     }
 
-    List<TerritoryDecision> of(Collection<String> parties) {
+    List<TerritoryDecision> of(Collection<PartyId> parties) {
         return rows(Sql.of("party IN (?)", parties));
     }
 
-    List<TerritoryDecision> of(String party) {
-        return rows(Sql.of("party = ?", Sql.ascii(party)));
+    List<TerritoryDecision> of(PartyId party) {
+        return rows(Sql.of("party = ?", party));
     }
 
     private List<TerritoryDecision> rows(Sql condition) {

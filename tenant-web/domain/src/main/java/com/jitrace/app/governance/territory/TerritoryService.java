@@ -2,6 +2,7 @@ package com.jitrace.app.governance.territory;
 
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
@@ -120,7 +121,7 @@ public class TerritoryService {
 
     /** Those of all partners of the signed-in brand, by party. */
     @Allowed(Role.BRAND_ADMIN)
-    public Map<String, PartnerTerritory> all() {
+    public Map<PartyId, PartnerTerritory> all() {
         return unitOfWork.readOnly(() -> territoryQueries.byParty(readModelQueries.authorisations()));
     }
 
@@ -140,7 +141,7 @@ public class TerritoryService {
      * @param from milliseconds since 1970, or empty for now; at the earliest, the beginning of the present territory counts
      */
     @Allowed(Role.BRAND_ADMIN)
-    public Outcome move(String party, String places, Optional<Long> from) {
+    public Outcome move(PartyId party, String places, Optional<Long> from) {
         OrganisationId self = unitOfWork.user().organisation();
         if (!partnerLookup.isPartner(self, party)) {
             return new UnknownPartner();
@@ -160,7 +161,7 @@ public class TerritoryService {
         return unitOfWork.inTransaction(() -> move(brand, party, typed.areas(), from));
     }
 
-    private Outcome move(Party brand, String party, Set<String> areas, Optional<Long> from) {
+    private Outcome move(Party brand, PartyId party, Set<String> areas, Optional<Long> from) {
         List<TerritoryDecision> earlier = rows.of(party);
         List<CertifiedAuthorisation> given = readModelQueries.authorisationsOf(party);
         List<TerritoryMove> moves = TerritoryMove.of(
@@ -189,7 +190,7 @@ public class TerritoryService {
         if (from.isPresent() && from.get() < unitOfWork.now()) {
             eventPublisher.publish(new TerritoryBackdatedEvent(
                     unitOfWork.newId(),
-                    party,
+                    party.value(),
                     List.copyOf(areas),
                     moves.getFirst().from()));
         }
@@ -213,7 +214,7 @@ public class TerritoryService {
 
     /** A partner's territories, the latest first. Empty unless it is a partner of the signed-in brand, or the signed-in partner itself. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR, Role.DISTRIBUTOR, Role.SUPPLIER})
-    public Optional<List<TerritoryPeriod>> periods(String party) {
+    public Optional<List<TerritoryPeriod>> periods(PartyId party) {
         return brandOf(party)
                 .map(brand -> databases.readOnly(
                         brand, () -> PartnerTerritory.of(readModelQueries.authorisationsOf(party), rows.of(party))))
@@ -222,13 +223,13 @@ public class TerritoryService {
                         .toList());
     }
 
-    private Optional<OrganisationId> brandOf(String party) {
+    private Optional<OrganisationId> brandOf(PartyId party) {
         OrganisationId self = unitOfWork.user().organisation();
         if (partnerLookup.isPartner(self, party)) {
             return Optional.of(self);
         }
         return Optional.of(party)
-                .filter(id -> id.matches("[0-9a-f]{32}"))
+                .filter(id -> id.value().matches("[0-9a-f]{32}"))
                 .flatMap(organisationDirectory::partyById)
                 .filter(found ->
                         found.organisation().equals(self) && !found.tenant().equals(self))
@@ -250,7 +251,7 @@ public class TerritoryService {
                         .with("from", row.from())
                         .with("replaces", row.replaces().stream().sorted().toList())
                         .with("t", "territory")
-                        .with("to", row.party())))
+                        .with("to", row.party().value())))
                 .toList();
         commitmentOpeningRepository.insertMissing(openings);
         List<String> noted =

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -71,8 +72,8 @@ class AdmittedPartnerRegistrar implements PreSubmitDataTransfer {
                                 .toList()))
                 .stream()
                 .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
-        String parent = from.equals(tenant)
-                ? ""
+        PartyId parent = from.equals(tenant)
+                ? PartyId.NONE
                 : organisationDirectory
                         .findParty(from, tenant, PartyScope.ANY)
                         .orElseThrow()
@@ -80,8 +81,8 @@ class AdmittedPartnerRegistrar implements PreSubmitDataTransfer {
         List<PartnerDirectoryEntry> listed = new ArrayList<>();
         for (AdmitStatement admission : admissions) {
             Optional.ofNullable(names.get(admission.nameCommit())).ifPresent(named -> {
-                PartnerDirectoryEntry entry =
-                        new PartnerDirectoryEntry(admission.party(), named.text("name"), parent, PartnerDetails.NONE);
+                PartnerDirectoryEntry entry = new PartnerDirectoryEntry(
+                        new PartyId(admission.party()), named.text("name"), parent, PartnerDetails.NONE);
                 if (named.text("reference").equals(admission.party())) {
                     listed.add(entry);
                 } else {

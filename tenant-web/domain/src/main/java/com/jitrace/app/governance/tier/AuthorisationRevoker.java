@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -55,7 +56,7 @@ class AuthorisationRevoker {
     }
 
     /** The signed-in organisation's party for the brand of this partner. */
-    Party ownParty(String partner) {
+    Party ownParty(PartyId partner) {
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(own -> databases
                         .readOnly(own.tenant(), () -> partnershipRepository.name(partner))
@@ -69,7 +70,7 @@ class AuthorisationRevoker {
      *
      * @param by the brand, or the distributor above them
      */
-    List<Long> end(Party by, Set<String> parties) {
+    List<Long> end(Party by, Set<PartyId> parties) {
         List<CertifiedAuthorisation> before = databases.inTransaction(by.tenant(), this::lasting);
         Revoked revoked = revoke(by, parties);
         Set<String> gone = new HashSet<>(revoked.authorisations());
@@ -79,10 +80,10 @@ class AuthorisationRevoker {
                     .map(CertifiedAuthorisation::id)
                     .toList());
         }
-        Set<String> ended = new HashSet<>(parties);
+        Set<PartyId> ended = new HashSet<>(parties);
         before.stream().filter(auth -> gone.contains(auth.id())).forEach(auth -> ended.add(auth.toParty()));
         before.stream().filter(auth -> !gone.contains(auth.id())).forEach(auth -> ended.remove(auth.toParty()));
-        for (String id : ended) {
+        for (PartyId id : ended) {
             organisationDirectory
                     .partyById(id)
                     .ifPresentOrElse(
@@ -95,7 +96,7 @@ class AuthorisationRevoker {
         return revoked.submissions();
     }
 
-    private Revoked revoke(Party by, Set<String> parties) {
+    private Revoked revoke(Party by, Set<PartyId> parties) {
         boolean anyTier = by.tenant().equals(by.organisation()) && rules.haveBrandPowers();
         return databases.inTransaction(by.organisation(), () -> {
             List<CertifiedAuthorisation> revocable = lasting().stream()

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEvent;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -58,7 +59,7 @@ class LegacyDismissalMigrationListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        String party = event.key();
+        PartyId party = new PartyId(event.key());
         if (databases.readOnly(brand, () -> awaitsAuthorisation(party))) {
             return Result.TRY_LATER;
         }
@@ -69,12 +70,12 @@ class LegacyDismissalMigrationListener implements DomainEventListener {
         return Result.DONE;
     }
 
-    private boolean awaitsAuthorisation(String party) {
+    private boolean awaitsAuthorisation(PartyId party) {
         return outbox.allOnTheirWay(List.of(), PENDING_ROWS_MAX)
                 .map(rows -> rows.stream()
                         .flatMap(row -> row.statements().stream())
                         .anyMatch(statement -> statement instanceof AuthoriseStatement pending
-                                && pending.to().equals(party)))
+                                && pending.to().equals(party.value())))
                 .orElse(true);
     }
 

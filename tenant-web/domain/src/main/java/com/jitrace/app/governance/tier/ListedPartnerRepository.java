@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,7 +21,7 @@ class ListedPartnerRepository {
 
     /** @param organisationId the one that is being made for it, or "" */
     record ListedPartner(
-            String partyId, String parent, AuthorisationPreset preset, String keyId, String organisationId) {}
+            PartyId partyId, PartyId parent, AuthorisationPreset preset, String keyId, String organisationId) {}
 
     private final Session session;
     private final Keyring keyring;
@@ -32,8 +33,8 @@ class ListedPartnerRepository {
     }
 
     /** Makes a key for each, and returns the public keys by party. */
-    Map<String, PartnerFirstKey> add(OrganisationId brand, List<ListedPartner> added) {
-        Map<String, PartnerFirstKey> keys = new HashMap<>();
+    Map<PartyId, PartnerFirstKey> add(OrganisationId brand, List<ListedPartner> added) {
+        Map<PartyId, PartnerFirstKey> keys = new HashMap<>();
         List<List<Object>> rows = new ArrayList<>();
         for (ListedPartner one : added) {
             byte[] seed = keyring.newKey();
@@ -43,33 +44,33 @@ class ListedPartnerRepository {
                     one.parent(),
                     one.preset().name(),
                     one.keyId(),
-                    keyring.wrapSecret(brand, SEED, one.partyId(), seed)));
+                    keyring.wrapSecret(brand, SEED, one.partyId().value(), seed)));
         }
         Sql.insert(session, "INSERT INTO listed_partner (party_id, parent, preset, key_id, wrapped_seed)", rows, "");
         return keys;
     }
 
     /** For a partner with an organisation, whose own database is open. */
-    PartnerFirstKey addOwnKey(OrganisationId partner, String party, OrganisationId brand) {
+    PartnerFirstKey addOwnKey(OrganisationId partner, PartyId party, OrganisationId brand) {
         PartyKey key = keyring.partyKey(partner, party, brand);
         return PartnerFirstKey.of(key.keyId(), key.publicKey());
     }
 
-    Optional<ListedPartner> find(String party) {
+    Optional<ListedPartner> find(PartyId party) {
         return Sql.of(
                         "SELECT party_id, parent, preset, key_id, organisation_id FROM listed_partner WHERE party_id = ?",
-                        Sql.ascii(party))
+                        party)
                 .first(session, ListedPartner.class);
     }
 
     /** Their numbers by parent. */
-    Map<String, Long> counts() {
+    Map<PartyId, Long> counts() {
         return Sql.of("SELECT parent, COUNT(*) FROM listed_partner GROUP BY parent")
-                .sums(session);
+                .sumsBy(session, PartyId::new);
     }
 
     /** Names its future organisation, unless it has one; false then. */
-    boolean assign(String party, OrganisationId organisation) {
+    boolean assign(PartyId party, OrganisationId organisation) {
         return Sql.of(
                                 "UPDATE listed_partner SET organisation_id = ? WHERE party_id = ? AND organisation_id = ''",
                                 organisation.value(),
@@ -78,13 +79,13 @@ class ListedPartnerRepository {
                 > 0;
     }
 
-    Optional<byte[]> seed(OrganisationId brand, String party) {
+    Optional<byte[]> seed(OrganisationId brand, PartyId party) {
         return Sql.of("SELECT wrapped_seed FROM listed_partner WHERE party_id = ?", party)
                 .first(session, row -> row.getBytes("wrapped_seed"))
-                .map(wrapped -> keyring.unwrapSecret(brand, SEED, party, wrapped));
+                .map(wrapped -> keyring.unwrapSecret(brand, SEED, party.value(), wrapped));
     }
 
-    boolean remove(String party) {
+    boolean remove(PartyId party) {
         return Sql.of("DELETE FROM listed_partner WHERE party_id = ?", party).update(session) > 0;
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.partner.ListedPartnerJoinedEvent;
@@ -34,7 +35,7 @@ class ListedPartnerUpgrade {
     }
 
     /** Empty unless this patron has listed it. A row that a restore has brought back does not count for a partner that has an organisation. */
-    Optional<ListedPartnerRepository.ListedPartner> find(PartnerAdmitter patron, String party) {
+    Optional<ListedPartnerRepository.ListedPartner> find(PartnerAdmitter patron, PartyId party) {
         return databases
                 .readOnly(patron.party().tenant(), () -> listed.find(party))
                 .filter(found -> found.parent().equals(patron.asParent()))
@@ -46,7 +47,7 @@ class ListedPartnerUpgrade {
 
     /** Makes its database, with its key in it, and returns the id of its organisation. Empty if another request has finished meanwhile. */
     Optional<OrganisationId> prepare(OrganisationId brand, ListedPartnerRepository.ListedPartner partner) {
-        String party = partner.partyId();
+        PartyId party = partner.partyId();
         if (partner.organisationId().isEmpty()) {
             OrganisationId prepared = organisationDirectory.prepare();
             if (!databases.inTransaction(brand, () -> listed.assign(party, prepared))) {
@@ -66,14 +67,14 @@ class ListedPartnerUpgrade {
     }
 
     /** From now on, the party's earlier and later entries reach the organisation. */
-    void connect(OrganisationId brand, OrganisationId organisation, String party) {
+    void connect(OrganisationId brand, OrganisationId organisation, PartyId party) {
         organisationDirectory.party(organisation, brand, "partner", party);
     }
 
-    void finish(OrganisationId brand, String party) {
+    void finish(OrganisationId brand, PartyId party) {
         databases.inTransaction(brand, () -> {
             if (listed.remove(party)) {
-                eventPublisher.publish(new ListedPartnerJoinedEvent(party));
+                eventPublisher.publish(new ListedPartnerJoinedEvent(party.value()));
             }
             return true;
         });

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.chain.entry.CanonicalJson;
@@ -24,7 +25,7 @@ record NewPartner(
             Optional<OrganisationId> organisation,
             Supplier<String> newId,
             long now) {
-        String party = newId.get();
+        PartyId party = new PartyId(newId.get());
         return new NewPartner(
                 new PartnerDirectoryEntry(party, name, patron.asParent(), form.details()),
                 AuthorisationPreset.named(form.kind()).orElseThrow(),
@@ -32,7 +33,7 @@ record NewPartner(
                 organisation);
     }
 
-    String party() {
+    PartyId party() {
         return entry.party();
     }
 
@@ -44,6 +45,6 @@ record NewPartner(
     CanonicalJson named() {
         return CanonicalJson.EMPTY
                 .with("name", entry.name())
-                .with("reference", organisation.map(OrganisationId::value).orElse(party()));
+                .with("reference", organisation.map(OrganisationId::value).orElse(party().value()));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -31,7 +32,7 @@ public class PartnerAdmissionService {
      *
      * @param token of the link for a new organisation's first account, if the form named one; it cannot be shown again
      */
-    public record Admitted(String name, String party, long submission, Optional<String> token) implements Outcome {}
+    public record Admitted(String name, PartyId party, long submission, Optional<String> token) implements Outcome {}
 
     /** Nothing was changed. */
     public record NotAdmitted(List<FieldFault> faults) implements Outcome {
@@ -118,7 +119,7 @@ public class PartnerAdmissionService {
     /** Also those of its details and its sign-in name. */
     List<FieldFault> faultsOfName(PartnerAdmitter patron, PartnerForm form, PartnerDirectory directory) {
         PartnerDirectoryEntry entry =
-                new PartnerDirectoryEntry("", form.shownName(), patron.asParent(), form.details());
+                new PartnerDirectoryEntry(PartyId.NONE, form.shownName(), patron.asParent(), form.details());
         if (form.isListed()) {
             return PartnerDetailsValidator.of(entry, directory);
         }

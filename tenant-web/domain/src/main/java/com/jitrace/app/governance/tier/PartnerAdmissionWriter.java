@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.TerritoryGrant;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -61,13 +62,14 @@ class PartnerAdmissionWriter {
     }
 
     /** In a transaction on the patron's database. Returns the rows of its outbox that have the authorisations. */
-    List<Long> write(PartnerAdmitter patron, PartnerDirectoryChange change, Map<String, PartnerFirstKey> keys) {
-        Map<String, AdmitStatement> admissions = admissions(patron, change.added(), keys);
+    List<Long> write(PartnerAdmitter patron, PartnerDirectoryChange change, Map<PartyId, PartnerFirstKey> keys) {
+        Map<PartyId, AdmitStatement> admissions = admissions(patron, change.added(), keys);
         boolean held = ownKeyChainStateRepository.at(unitOfWork.now()).pub().isPresent();
         List<Long> submissions = new ArrayList<>();
         for (List<AuthoriseStatement> some : decisions(change.grants())) {
             List<Statement> statements = new ArrayList<>();
-            some.forEach(one -> Optional.ofNullable(admissions.get(one.to())).ifPresent(statements::add));
+            some.forEach(one ->
+                    Optional.ofNullable(admissions.get(new PartyId(one.to()))).ifPresent(statements::add));
             if (held && !statements.isEmpty()) {
                 add(patron, statements);
                 statements.clear();
@@ -85,9 +87,9 @@ class PartnerAdmissionWriter {
                 who.organisation(), patron.party().id(), statements.getFirst().type(), who, statements);
     }
 
-    private Map<String, AdmitStatement> admissions(
-            PartnerAdmitter patron, List<NewPartner> added, Map<String, PartnerFirstKey> keys) {
-        Map<String, AdmitStatement> admissions = new HashMap<>();
+    private Map<PartyId, AdmitStatement> admissions(
+            PartnerAdmitter patron, List<NewPartner> added, Map<PartyId, PartnerFirstKey> keys) {
+        Map<PartyId, AdmitStatement> admissions = new HashMap<>();
         List<CommitmentOpening> names = new ArrayList<>();
         for (NewPartner partner : added) {
             CommitmentOpening name = commitmentFactory.commitTo(partner.named());
@@ -96,7 +98,7 @@ class PartnerAdmissionWriter {
             admissions.put(
                     partner.party(),
                     new AdmitStatement(
-                            partner.party(),
+                            partner.party().value(),
                             name.commitment(),
                             key.id(),
                             key.publicKey(),
@@ -127,7 +129,8 @@ class PartnerAdmissionWriter {
     private void announce(List<NewPartner> added) {
         added.stream()
                 .filter(partner -> partner.preset() == AuthorisationPreset.WORKSHOP)
-                .forEach(workshop -> eventPublisher.publish(new WorkshopAdmittedEvent(workshop.party())));
+                .forEach(workshop -> eventPublisher.publish(
+                        new WorkshopAdmittedEvent(workshop.party().value())));
         if (!added.isEmpty()) {
             String more = added.size() > 1 ? " + " + (added.size() - 1) : "";
             log.recordInTransaction(

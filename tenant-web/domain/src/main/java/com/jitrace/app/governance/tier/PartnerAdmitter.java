@@ -3,6 +3,7 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.territory.TerritoryInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
@@ -39,8 +40,8 @@ public record PartnerAdmitter(
     }
 
     /** The parent of its partners in the brand's directory. */
-    String asParent() {
-        return isBrand() ? "" : party.id();
+    PartyId asParent() {
+        return isBrand() ? PartyId.NONE : party.id();
     }
 
     /** What it may know of its brand's directory. */
@@ -83,10 +84,10 @@ public record PartnerAdmitter(
     }
 
     /** For a form without faults. A partner passes on only what it has. */
-    AuthoriseStatement authorisation(String id, String to, PartnerForm form, long now) {
+    AuthoriseStatement authorisation(String id, PartyId to, PartnerForm form, long now) {
         return new AuthoriseStatement(
                 id,
-                to,
+                to.value(),
                 right.map(CertifiedAuthorisation::products).orElse(List.of("*")),
                 regions(TerritoryInput.regionsOf(areas(form)), form),
                 acts(form),

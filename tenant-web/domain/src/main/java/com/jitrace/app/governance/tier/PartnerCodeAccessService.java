@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -41,21 +42,21 @@ public class PartnerCodeAccessService implements ApprovalHandler {
 
     /** Returns the id of the request; empty when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
-    public Optional<String> ask(String party) {
+    public Optional<String> ask(PartyId party) {
         return unitOfWork.inTransaction(() -> partnershipRepository
                 .name(party)
                 .map(name -> approvalService
-                        .ask(new ApprovalRequestContent(kind(), name, CanonicalJson.EMPTY.with("party", party)))
+                        .ask(new ApprovalRequestContent(kind(), name, CanonicalJson.EMPTY.with("party", party.value())))
                         .id()));
     }
 
     /** False when the brand has no such partner. */
     @Allowed(Role.BRAND_ADMIN)
-    public boolean stop(String party) {
+    public boolean stop(PartyId party) {
         return unitOfWork.inTransaction(() -> set(unitOfWork.user(), party, false));
     }
 
-    private boolean set(SignedInUser who, String party, boolean reads) {
+    private boolean set(SignedInUser who, PartyId party, boolean reads) {
 
         Optional<String> name = partnershipRepository.name(party);
         if (name.isPresent()) {
@@ -80,7 +81,7 @@ public class PartnerCodeAccessService implements ApprovalHandler {
 
     @Override
     public Execution execute(SignedInUser decider, ApprovalRequest request) {
-        String party = request.content().text("party");
+        PartyId party = new PartyId(request.content().text("party"));
         set(decider, party, true);
         return new Executed("partner:" + party);
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.PersonDirectory;
@@ -30,12 +31,12 @@ public class PartnerDetailsService {
         this.partners = partners;
     }
 
-    public Optional<PartnerDirectoryEntry> find(String party) {
+    public Optional<PartnerDirectoryEntry> find(PartyId party) {
         return unitOfWork.readOnly(partners::directory).find(party);
     }
 
     /** Replaces them all, so an empty detail is erased. Returns the faults; empty if it is no partner of the brand. */
-    public Optional<List<FieldFault>> change(String party, String name, PartnerDetails details) {
+    public Optional<List<FieldFault>> change(PartyId party, String name, PartnerDetails details) {
         return unitOfWork.inTransaction(() -> {
             partners.lock();
             PartnerDirectory directory = partners.directory();

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportRun;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -63,10 +64,12 @@ class PartnerDirectoryWriter {
     }
 
     private Optional<FieldFault> beyondLimit(PartnerAdmitter patron, int more) {
-        Map<String, Long> counts = listed.counts();
+        Map<PartyId, Long> counts = listed.counts();
         long own = counts.getOrDefault(patron.asParent(), 0L) + more;
         long ofDistributors =
-                counts.values().stream().mapToLong(Long::longValue).sum() - counts.getOrDefault("", 0L) + more;
+                counts.values().stream().mapToLong(Long::longValue).sum()
+                        - counts.getOrDefault(PartyId.NONE, 0L)
+                        + more;
         if (patron.isBrand()) {
             return Optional.of(FieldFault.of("", "partners.too-many-listed", LISTED_BY_BRAND_MAX))
                     .filter(any -> more > 0 && own > LISTED_BY_BRAND_MAX);
@@ -79,7 +82,7 @@ class PartnerDirectoryWriter {
     /** The outcome has the parties of the added partners, and the rows of the patron's outbox with their authorisations. */
     SaveResult write(PartnerAdmitter patron, PartnerDirectoryChange change, ImportRun run) {
         Party brand = organisationDirectory.ownParty(patron.party().tenant()).orElseThrow();
-        Map<String, PartnerFirstKey> keys = new HashMap<>();
+        Map<PartyId, PartnerFirstKey> keys = new HashMap<>();
         for (NewPartner partner : change.added()) {
             partner.organisation()
                     .ifPresent(id -> keys.put(
@@ -102,7 +105,7 @@ class PartnerDirectoryWriter {
     }
 
     private SaveResult writeOfBrand(
-            PartnerAdmitter brand, PartnerDirectoryChange change, Map<String, PartnerFirstKey> ofOrganisations) {
+            PartnerAdmitter brand, PartnerDirectoryChange change, Map<PartyId, PartnerFirstKey> ofOrganisations) {
         List<FieldFault> faults = new ArrayList<>(change.faults(partners.directory()));
         beyondLimit(brand, change.listed().size()).ifPresent(faults::add);
         if (!faults.isEmpty()) {
@@ -117,13 +120,13 @@ class PartnerDirectoryWriter {
                                 change.changed().stream())
                         .toList(),
                 unitOfWork.now());
-        Map<String, PartnerFirstKey> keys = new HashMap<>(ofOrganisations);
+        Map<PartyId, PartnerFirstKey> keys = new HashMap<>(ofOrganisations);
         keys.putAll(prepare(brand.party(), change));
         return stored(change, partnerAdmissionWriter.write(brand, change, keys));
     }
 
     /** Stores what the brand's database must have before the entries, and returns the keys of the listed partners. */
-    private Map<String, PartnerFirstKey> prepare(Party brand, PartnerDirectoryChange change) {
+    private Map<PartyId, PartnerFirstKey> prepare(Party brand, PartnerDirectoryChange change) {
         territories.narrowAll(brand, change.grants());
         return listed.add(
                 brand.organisation(),
@@ -135,7 +138,10 @@ class PartnerDirectoryWriter {
 
     private static SaveResult stored(PartnerDirectoryChange change, List<Long> submissions) {
         return new SaveResult.Stored(
-                change.added().stream().map(NewPartner::party).toList(),
+                change.added().stream()
+                        .map(NewPartner::party)
+                        .map(PartyId::value)
+                        .toList(),
                 change.added().size(),
                 change.changed().size(),
                 submissions);

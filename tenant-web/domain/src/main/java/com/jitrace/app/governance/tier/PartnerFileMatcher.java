@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.partner.PartnerDetails;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -51,7 +52,10 @@ final class PartnerFileMatcher {
         PartnerForm form = row.form();
         List<Integer> lines = new ArrayList<>();
         Map.of(
-                        "party ", found.map(PartnerDirectoryEntry::party).orElse(""),
+                        "party ",
+                                found.map(PartnerDirectoryEntry::party)
+                                        .orElse(PartyId.NONE)
+                                        .value(),
                         "number ", PartnerDirectory.numberKey(row.number()),
                         "login ", form.login(),
                         "organisation ", form.login().isEmpty() ? "" : PartnerDirectory.nameKey(form.name()))

@@ -4,6 +4,8 @@ import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryGrant;
 import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -27,7 +29,7 @@ final class PartnerFileUpdates {
 
     private final ImportFileCheck check;
     private final PartnerDirectory directory;
-    private final Function<String, PartnerTerritory> territories;
+    private final Function<PartyId, PartnerTerritory> territories;
     private final Supplier<String> newId;
     private final long now;
 
@@ -39,7 +41,7 @@ final class PartnerFileUpdates {
     PartnerFileUpdates(
             ImportFileCheck check,
             PartnerDirectory directory,
-            Function<String, PartnerTerritory> territories,
+            Function<PartyId, PartnerTerritory> territories,
             Supplier<String> newId,
             long now) {
         this.check = check;
@@ -94,14 +96,16 @@ final class PartnerFileUpdates {
             check.note(LocalisableMessage.of("tiers.file-not-authorised", partner.name()));
         } else if (!typed.isBlank()
                 && !typed.areas().equals(present)
-                && !typed.areas().equals(territory.present("", now))) {
+                && !typed.areas().equals(territory.present(ProductId.NONE, now))) {
             if (TerritoryService.liesBeyondDistributor(territory, typed.areas(), now)) {
                 check.fault(row.locate(FieldFault.of("places", "territory.beyond-distributor")));
             } else if (!present.isEmpty()) {
                 moves.add(new Move(partner, form.places()));
             }
             return change.with(
-                    "places", PartnerFileRow.names(territory.present("", now)), PartnerFileRow.names(typed.areas()));
+                    "places",
+                    PartnerFileRow.names(territory.present(ProductId.NONE, now)),
+                    PartnerFileRow.names(typed.areas()));
         }
         return change;
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -153,10 +154,10 @@ public class PartnerImporter implements Importer {
     }
 
     /** Only rows with numbers ask for them. */
-    private Function<String, PartnerTerritory> lastingTerritories(List<PartnerFileRow> rows) {
-        Map<String, PartnerTerritory> all =
+    private Function<PartyId, PartnerTerritory> lastingTerritories(List<PartnerFileRow> rows) {
+        Map<PartyId, PartnerTerritory> all =
                 rows.stream().allMatch(row -> row.number().isEmpty()) ? Map.of() : territories.all();
-        Function<String, PartnershipState> states = partnershipService.states(List.copyOf(all.keySet()));
+        Function<PartyId, PartnershipState> states = partnershipService.states(List.copyOf(all.keySet()));
         return party -> states.apply(party) == PartnershipState.ENDED
                 ? PartnerTerritory.NONE
                 : all.getOrDefault(party, PartnerTerritory.NONE);
@@ -204,7 +205,7 @@ public class PartnerImporter implements Importer {
                     instanceof PartnerAdmissionService.Admitted admitted)) {
                 return SaveResult.NotStored.of("name", "tiers.file-stopped", form.name());
             }
-            note(run, new SaveResult.Stored(List.of(admitted.party()), 1, 0, List.of(admitted.submission())));
+            note(run, new SaveResult.Stored(List.of(admitted.party().value()), 1, 0, List.of(admitted.submission())));
         }
         return SaveResult.Stored.NOTHING;
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.PartnerAdmissionRequestCreator;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
@@ -53,7 +54,7 @@ public class PartnerSignUpLinkService {
         this.projector = projector;
     }
 
-    public Outcome renew(String party) {
+    public Outcome renew(PartyId party) {
         List<PartnerAdmitter> all = partnerAdmitterFinder.all();
         for (PartnerAdmitter patron : all) {
             Optional<ListedPartnerRepository.ListedPartner> listed = upgrade.find(patron, party);

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -24,17 +25,17 @@ class PartnerStatisticsQueries {
         this.siteRepository = siteRepository;
     }
 
-    Map<String, Long> siteCounts() {
+    Map<PartyId, Long> siteCounts() {
         return siteRepository.countsByPartner(Sql.of("TRUE"));
     }
 
     /** 1 for each of the parties whose organisation has an account, otherwise 0; in the control database. */
-    Map<String, Long> joined(OrganisationId brand, List<String> parties) {
+    Map<PartyId, Long> joined(OrganisationId brand, List<PartyId> parties) {
         return Sql.of(
                         "SELECT p.id, EXISTS (SELECT 1 FROM account a WHERE a.organisation_id = p.organisation_id) FROM party p WHERE p.tenant_id = ? AND p.id IN (?)",
                         brand.value(),
                         parties)
-                .sums(session);
+                .sumsBy(session, PartyId::new);
     }
 
     /** The items in the stock of partners that have no authorisation left. */
@@ -46,7 +47,7 @@ class PartnerStatisticsQueries {
                 .number(session);
     }
 
-    Map<String, Long> siteCountsOf(List<String> parties) {
+    Map<PartyId, Long> siteCountsOf(List<PartyId> parties) {
         return siteRepository.countsByPartner(Sql.of("party IN (?)", parties));
     }
 }

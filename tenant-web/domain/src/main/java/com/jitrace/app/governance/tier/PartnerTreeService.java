@@ -2,6 +2,8 @@ package com.jitrace.app.governance.tier;
 
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryQueries;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -13,7 +15,6 @@ import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -54,7 +55,7 @@ public class PartnerTreeService {
      * @param details only a brand sees them
      */
     public record TierRow(
-            String party,
+            PartyId party,
             String name,
             String brand,
             String parent,
@@ -86,7 +87,7 @@ public class PartnerTreeService {
     }
 
     /** The partners of one brand that the caller sees. */
-    private record Channel(OrganisationId brand, boolean isOwn, String top, PartnerDirectory directory) {
+    private record Channel(OrganisationId brand, boolean isOwn, PartyId top, PartnerDirectory directory) {
         Stream<Member> members(Stream<PartnerDirectoryEntry> entries) {
             return entries.map(entry -> new Member(this, entry));
         }
@@ -150,7 +151,7 @@ public class PartnerTreeService {
     }
 
     /** One partner, then all below it; empty if it is not in the caller's list. */
-    public List<TierRow> branch(String party) {
+    public List<TierRow> branch(PartyId party) {
         return rows(channels().stream()
                 .flatMap(channel -> channel.members(channel.directory().find(party).stream()
                         .flatMap(
@@ -190,8 +191,8 @@ public class PartnerTreeService {
         };
     }
 
-    private List<Member> bySum(List<Member> members, List<Channel> channels, Supplier<Map<String, Long>> query) {
-        Map<String, Long> sums = new HashMap<>();
+    private List<Member> bySum(List<Member> members, List<Channel> channels, Supplier<Map<PartyId, Long>> query) {
+        Map<PartyId, Long> sums = new HashMap<>();
         channels.forEach(channel -> sums.putAll(databases.readOnly(channel.brand(), query)));
         return members.stream()
                 .sorted(Comparator.comparingLong(
@@ -205,7 +206,7 @@ public class PartnerTreeService {
                 .filter(party ->
                         !party.tenant().equals(self) || unitOfWork.user().has(Role.BRAND_ADMIN))
                 .map(party -> party.tenant().equals(self)
-                        ? new Channel(self, true, "", partnerLookup.directory(self))
+                        ? new Channel(self, true, PartyId.NONE, partnerLookup.directory(self))
                         : new Channel(
                                 party.tenant(),
                                 false,
@@ -216,14 +217,12 @@ public class PartnerTreeService {
 
     /** Whether this partner of the brand has an account. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public boolean hasJoined(String party) {
-        return joined(unitOfWork.user().organisation(), List.of(AsciiColumn.searchValue(party)))
-                        .getOrDefault(party, 0L)
-                > 0;
+    public boolean hasJoined(PartyId party) {
+        return joined(unitOfWork.user().organisation(), List.of(party)).getOrDefault(party, 0L) > 0;
     }
 
     /** For each of these parties that has an organisation: 1 if that has an account, else 0. */
-    private Map<String, Long> joined(OrganisationId brand, List<String> parties) {
+    private Map<PartyId, Long> joined(OrganisationId brand, List<PartyId> parties) {
         return databases.inControlTransaction(() -> partnerStatisticsQueries.joined(brand, parties));
     }
 
@@ -240,7 +239,7 @@ public class PartnerTreeService {
     }
 
     private List<TierRow> rowsOf(List<Member> members) {
-        Map<String, TierRow> byParty = new HashMap<>();
+        Map<PartyId, TierRow> byParty = new HashMap<>();
         members.stream()
                 .collect(Collectors.groupingBy(Member::channel, Collectors.mapping(Member::entry, Collectors.toList())))
                 .forEach((channel, entries) -> rows(channel, entries).forEach(row -> byParty.put(row.party(), row)));
@@ -250,29 +249,29 @@ public class PartnerTreeService {
     }
 
     private List<TierRow> rows(Channel channel, List<PartnerDirectoryEntry> entries) {
-        List<String> parties =
+        List<PartyId> parties =
                 entries.stream().map(PartnerDirectoryEntry::party).toList();
         String brand = organisationDirectory
                 .find(channel.brand())
                 .map(Organisation::name)
                 .orElse("");
-        Map<String, Long> joined = joined(channel.brand(), parties);
-        Function<String, PartnershipState> states = partnershipService.states(parties);
+        Map<PartyId, Long> joined = joined(channel.brand(), parties);
+        Function<PartyId, PartnershipState> states = partnershipService.states(parties);
         long now = unitOfWork.now();
         return databases.inTransaction(channel.brand(), () -> {
-            List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(parties);
-            Map<String, List<CertifiedAuthorisation>> lasting = given.stream()
+            List<CertifiedAuthorisation> given = readModelQueries.authorisationsOfAny(Identifier.values(parties));
+            Map<PartyId, List<CertifiedAuthorisation>> lasting = given.stream()
                     .filter(auth -> auth.lasts(now))
                     .collect(Collectors.groupingBy(CertifiedAuthorisation::toParty));
-            Map<String, PartnerTerritory> territories = territoryQueries.byParty(given);
-            Map<String, Long> sites = partnerStatisticsQueries.siteCountsOf(parties);
-            Map<String, Long> items = channel.isOwn() ? partnerStockQueries.itemsHeldBy(parties) : Map.of();
-            Map<String, Long> opened = channel.isOwn() ? partnerStockQueries.openedHeldBy(parties) : Map.of();
-            Function<String, Receipts> receipts = receipts(parties);
+            Map<PartyId, PartnerTerritory> territories = territoryQueries.byParty(given);
+            Map<PartyId, Long> sites = partnerStatisticsQueries.siteCountsOf(parties);
+            Map<PartyId, Long> items = channel.isOwn() ? partnerStockQueries.itemsHeldBy(parties) : Map.of();
+            Map<PartyId, Long> opened = channel.isOwn() ? partnerStockQueries.openedHeldBy(parties) : Map.of();
+            Function<PartyId, Receipts> receipts = receipts(parties);
             Set<String> codeReaders = partnershipRepository.codeReadersAmong(parties);
             return entries.stream()
                     .map(entry -> {
-                        String party = entry.party();
+                        PartyId party = entry.party();
                         List<CertifiedAuthorisation> own = lasting.getOrDefault(party, List.of());
                         // a listed partner has no offer to accept
                         boolean listed = !joined.containsKey(party) && states.apply(party) == PartnershipState.OFFERED;
@@ -280,7 +279,7 @@ public class PartnerTreeService {
                                 party,
                                 entry.name(),
                                 brand,
-                                entry.parent(),
+                                entry.parent().value(),
                                 channel.directory().level(entry),
                                 own.stream()
                                         .flatMap(auth -> auth.regions().stream())
@@ -298,7 +297,7 @@ public class PartnerTreeService {
                                 receipts.apply(party),
                                 listed ? PartnershipState.ACTIVE : states.apply(party),
                                 channel.isOwn(),
-                                codeReaders.contains(party),
+                                codeReaders.contains(party.value()),
                                 channel.directory()
                                         .find(entry.parent())
                                         .map(PartnerDirectoryEntry::name)
@@ -309,9 +308,9 @@ public class PartnerTreeService {
         });
     }
 
-    private Function<String, Receipts> receipts(List<String> parties) {
-        Set<String> calledSilent = partnershipRepository.calledSilentAmong(parties);
-        Set<String> silent = deliveryStateQueries.silentAmong(parties);
+    private Function<PartyId, Receipts> receipts(List<PartyId> parties) {
+        Set<PartyId> calledSilent = partnershipRepository.calledSilentAmong(parties);
+        Set<PartyId> silent = deliveryStateQueries.silentAmong(parties);
         return party -> calledSilent.contains(party)
                 ? Receipts.NOT_EXPECTED
                 : silent.contains(party) ? Receipts.NONE_SO_FAR : Receipts.RECORDED;

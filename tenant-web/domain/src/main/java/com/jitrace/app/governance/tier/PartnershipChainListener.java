@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipService;
@@ -68,13 +69,13 @@ class PartnershipChainListener implements DomainEventListener {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         organisationDirectory
-                .partyById(entry.author())
+                .partyById(new PartyId(entry.author()))
                 .filter(author -> author.organisation().equals(organisation))
                 .ifPresent(author -> {
                     partnershipService.accept(author);
                     partnershipService.noteRecord(author);
                     if (event.type().equals(AUTHORISE)
-                            && partnershipService.newestState(entry.to()) == PartnershipState.ENDED) {
+                            && partnershipService.newestState(new PartyId(entry.to())) == PartnershipState.ENDED) {
                         revoke(author, entry.subject());
                     }
                 });

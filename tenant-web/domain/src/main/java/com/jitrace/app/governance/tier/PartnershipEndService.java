@@ -3,6 +3,7 @@ package com.jitrace.app.governance.tier;
 import com.jitrace.app.goods.movement.GoodsReclaimService;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -45,7 +46,7 @@ public class PartnershipEndService {
     }
 
     /** The partner first, then all below it; empty when it is not the caller's. A distributor ends only those that it admitted itself. */
-    public List<PartnerTreeService.TierRow> concerned(String party) {
+    public List<PartnerTreeService.TierRow> concerned(PartyId party) {
 
         List<PartnerTreeService.TierRow> branch = partnerTreeService.branch(party);
         return branch.isEmpty()
@@ -59,22 +60,22 @@ public class PartnershipEndService {
      *
      * @param stockTo for a brand: its own party, or that of the partner who gets the stock; "" leaves it where it is
      */
-    public RecordingResult end(String party, String stockTo) {
+    public RecordingResult end(PartyId party, String stockTo) {
         SignedInUser admin = teamService.leader();
         List<PartnerTreeService.TierRow> rows = concerned(party);
-        Set<String> parties =
+        Set<PartyId> parties =
                 rows.stream().map(PartnerTreeService.TierRow::party).collect(Collectors.toSet());
         if (rows.isEmpty()
                 || !(stockTo.isEmpty()
                         || (rows.getFirst().ofOwnBrand()
-                                && canReceive(stockTo, authorisationRevoker.ownParty(party), parties)))) {
+                                && canReceive(new PartyId(stockTo), authorisationRevoker.ownParty(party), parties)))) {
             return new RecordingResult.NotRecorded(
                     List.of(new MovementRefusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
         }
         // the stock first: when it cannot go there, nothing has changed yet
         RecordingResult stock = stockTo.isEmpty()
                 ? new RecordingResult.Waiting(List.of(), 0)
-                : goodsReclaimService.reclaim(parties, stockTo);
+                : goodsReclaimService.reclaim(parties, new PartyId(stockTo));
         if (!(stock instanceof RecordingResult.Waiting moved)) {
             return stock;
         }
@@ -92,7 +93,7 @@ public class PartnershipEndService {
 
     /** Of the first partners that a search finds, those that can take over the stock of one that ends. */
     public List<PartnerLookup.Addressee> receivers(String ending, String text, int countMax) {
-        List<PartnerTreeService.TierRow> concerned = concerned(ending);
+        List<PartnerTreeService.TierRow> concerned = concerned(new PartyId(ending));
         return partnerTreeService.page(new ListQuery(text, "", false, 1, countMax + concerned.size())).rows().stream()
                 .filter(row -> row.ofOwnBrand() && row.isAuthorised() && !concerned.contains(row))
                 .map(row -> new PartnerLookup.Addressee(
@@ -101,11 +102,11 @@ public class PartnershipEndService {
     }
 
     /** The caller's party for the brand of one of its partners. */
-    public String ownParty(String partner) {
+    public PartyId ownParty(PartyId partner) {
         return authorisationRevoker.ownParty(partner).id();
     }
 
-    private boolean canReceive(String party, Party brand, Set<String> ending) {
+    private boolean canReceive(PartyId party, Party brand, Set<PartyId> ending) {
         return brand.id().equals(party)
                 || (!ending.contains(party)
                         && partnerTreeService.branch(party).stream()

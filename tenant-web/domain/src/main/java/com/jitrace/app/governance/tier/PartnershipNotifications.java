@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -26,13 +27,13 @@ class PartnershipNotifications {
                         PartnershipChangedEvent.TYPE,
                         PartnershipChangedEvent.class,
                         (brand, change) -> organisationDirectory
-                                .partyById(change.party())
+                                .partyById(new PartyId(change.party()))
                                 .flatMap(party -> message(organisationDirectory, party, change)))
                 .on(
                         "entry.revoke",
                         EntryCertifiedEvent.class,
                         (organisation, entry) -> organisationDirectory
-                                .partyById(entry.author())
+                                .partyById(new PartyId(entry.author()))
                                 .filter(author -> !author.organisation().equals(organisation)
                                         && !author.tenant().equals(organisation))
                                 .flatMap(author -> organisationDirectory.find(author.tenant()))

@@ -1,5 +1,6 @@
 package com.jitrace.app.governance.tier;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 @Allowed({Role.BRAND_ADMIN, Role.DISTRIBUTOR, Role.SUPPLIER})
 public class PartnershipOfferService {
     /** @param party its own for that brand */
-    public record Partnership(String party, String brand, PartnershipState state) {}
+    public record Partnership(PartyId party, String brand, PartnershipState state) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -60,12 +61,12 @@ public class PartnershipOfferService {
     }
 
     /** False when it has no such partnership, or that has ended. */
-    public boolean accept(String party) {
+    public boolean accept(PartyId party) {
         return change(party, SecurityEvent.Kind.PARTNERSHIP_ACCEPTED, partnershipService::accept);
     }
 
     /** The same for the end. Only the brand can revoke its authorisations, so its outbox does. */
-    public boolean leave(String party) {
+    public boolean leave(PartyId party) {
         return change(party, SecurityEvent.Kind.PARTNERSHIP_ENDED, own -> {
             authorisationRevoker.end(
                     organisationDirectory.ownParty(own.tenant()).orElseThrow(), Set.of(own.id()));
@@ -73,7 +74,7 @@ public class PartnershipOfferService {
         });
     }
 
-    private boolean change(String party, SecurityEvent.Kind kind, Consumer<Party> change) {
+    private boolean change(PartyId party, SecurityEvent.Kind kind, Consumer<Party> change) {
         SignedInUser admin = teamService.leader();
         Optional<Party> own = parties()
                 .filter(one -> one.id().equals(party) && partnershipService.lasts(one))

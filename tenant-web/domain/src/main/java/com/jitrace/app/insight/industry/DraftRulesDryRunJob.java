@@ -8,6 +8,8 @@ import com.jitrace.app.extension.ruleset.RuleSetRepository;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.job.JobHandler;
 import com.jitrace.app.organisation.job.JobResult;
 import com.jitrace.app.organisation.job.JobRun;
@@ -85,7 +87,7 @@ class DraftRulesDryRunJob implements JobHandler {
         BrandOwnRulePack draft = new BrandOwnRulePack(0, 0, stored.getFile().orElseThrow());
         BrandOwnRulePack inForce =
                 databases.readOnly(brand, packItemContextFactory::packs).own();
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         long since = clock.millis() - PERIOD.toMillis();
         List<ItemJourneyStep> steps = databases.readOnly(brand, () -> itemEventRepository.newest(STEPS_MAX)).stream()
                 .filter(step -> step.blockTime() >= since)
@@ -114,7 +116,7 @@ class DraftRulesDryRunJob implements JobHandler {
                     (rule, one) -> tally.countStepNow(rule, one.event().entry()));
             done += some.size();
         }
-        for (Map.Entry<String, List<ItemRun>> batch : stock.stream()
+        for (Map.Entry<BatchRef, List<ItemRun>> batch : stock.stream()
                 .collect(Collectors.groupingBy(ItemRun::ref, TreeMap::new, Collectors.toList()))
                 .entrySet()) {
             run.progress(done, steps.size() + stock.size());
@@ -137,7 +139,7 @@ class DraftRulesDryRunJob implements JobHandler {
 
     private void fire(
             OrganisationId brand,
-            String party,
+            PartyId party,
             List<ItemJourneyStep> steps,
             BrandOwnRulePack rules,
             BiConsumer<String, StepRuleReplay.Replayed> fired) {
@@ -157,9 +159,9 @@ class DraftRulesDryRunJob implements JobHandler {
     /** As if the brand packed the items, sent them to a new partner, sold them or built them in. */
     private void countStock(
             OrganisationId brand,
-            String party,
+            PartyId party,
             BrandOwnRulePack draft,
-            String ref,
+            BatchRef ref,
             List<ItemRun> runs,
             RuleDryRunTally tally) {
         Set<String> counted = draft.file().rules().stream()
@@ -172,7 +174,7 @@ class DraftRulesDryRunJob implements JobHandler {
         PackContextPurpose query = PackContextPurpose.of(PackContextPurpose.Purpose.RULES, party, clock.instant())
                 .withOwn(Optional.of(draft));
         List<IndexSpan> spans = runs.stream().map(one -> one.run().span()).toList();
-        ProcessStep.Party by = new ProcessStep.Party(party, "", true);
+        ProcessStep.Party by = new ProcessStep.Party(party.value(), "", true);
         for (SimilarItemGroup group : databases.readOnly(brand, () -> packItemContextFactory.of(query, ref, spans))) {
             group.packs().stream()
                     .filter(item -> item.pack().isOwn())

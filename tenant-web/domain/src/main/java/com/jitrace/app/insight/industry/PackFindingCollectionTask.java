@@ -6,6 +6,7 @@ import com.jitrace.app.extension.PackFinding;
 import com.jitrace.app.extension.PackStepCursorRepository;
 import com.jitrace.app.extension.editing.RuleSetAnchorTask;
 import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -95,7 +96,7 @@ public class PackFindingCollectionTask implements ScheduledTask {
         }
         // these steps may follow a note that has not put its version in force yet
         ruleSetAnchorTask.run(brand);
-        String brandParty = organisationDirectory.brandParty(brand);
+        PartyId brandParty = organisationDirectory.brandParty(brand);
         List<Found> found = new ArrayList<>();
         for (StepRuleReplay.Replayed one : stepRuleReplay.of(brand, brandParty, steps)) {
             review(one).forEach(finding -> found.add(new Found(one.event(), one.goods(), finding)));

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.context.PackContextHistoryEditor;
 import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -46,7 +47,7 @@ class StepRuleReplay {
     }
 
     /** With the own rules that were in force before each step on the chain. */
-    List<Replayed> of(OrganisationId brand, String brandParty, List<ItemJourneyStep> steps) {
+    List<Replayed> of(OrganisationId brand, PartyId brandParty, List<ItemJourneyStep> steps) {
         Map<ItemJourneyStep.Id, BrandOwnRulePack> inForce = databases.readOnly(
                 brand,
                 () -> steps.stream()
@@ -57,7 +58,7 @@ class StepRuleReplay {
     /** One for each step, pack and group of goods, with today's values of product and lot. */
     List<Replayed> of(
             OrganisationId brand,
-            String brandParty,
+            PartyId brandParty,
             List<ItemJourneyStep> steps,
             Function<ItemJourneyStep, BrandOwnRulePack> own) {
         Function<ItemJourneyStep, PackContextPurpose> queries = step -> new PackContextPurpose(

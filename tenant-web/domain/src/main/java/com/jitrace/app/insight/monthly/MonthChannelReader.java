@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.PlaceScans;
 import com.jitrace.app.text.Language;
@@ -48,7 +49,7 @@ class MonthChannelReader {
     ChannelSums sums(
             YearMonth month, ZoneId zone, Map<String, MonthlyReport.PartnerTrade> partners, Language language) {
         FilteredCheckTotalQueries.Selection selection = FilteredCheckTotalQueries.Selection.endingOn(
-                new ChannelMapFilter(month.lengthOfMonth(), "", "", ""),
+                new ChannelMapFilter(month.lengthOfMonth(), ProductId.NONE, "", ""),
                 month.atEndOfMonth().toEpochDay());
         Map<String, PlaceScans> regions =
                 sums(monthlyCheckQueries.byRegion(month), filteredCheckTotalQueries.places(selection));

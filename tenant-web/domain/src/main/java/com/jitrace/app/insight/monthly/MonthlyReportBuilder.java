@@ -5,6 +5,7 @@ import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.casework.CaseDecision;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.monthly.MonthlyReport.Diversion;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
@@ -98,8 +99,8 @@ class MonthlyReportBuilder {
     MonthlyReport of(OrganisationId brand, YearMonth month, Texts text) {
         String name = organisationDirectory.find(brand).orElseThrow().name();
         Map<String, String> partnerNames = partnerLookup.all(brand).stream()
-                .collect(Collectors.toMap(PartnerDirectoryEntry::party, PartnerDirectoryEntry::name));
-        String party = organisationDirectory.brandParty(brand);
+                .collect(Collectors.toMap(entry -> entry.party().value(), PartnerDirectoryEntry::name));
+        PartyId party = organisationDirectory.brandParty(brand);
         BusinessSummary year = businessSummaryReader.read(brand, month);
         boolean complete = month.isBefore(thisMonth(brand));
         return databases.inTransaction(brand, () -> {

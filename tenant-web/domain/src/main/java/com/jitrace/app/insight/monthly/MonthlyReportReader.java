@@ -2,6 +2,7 @@ package com.jitrace.app.insight.monthly;
 
 import com.jitrace.app.channel.alert.AlertCounts;
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
 import com.jitrace.app.insight.numbers.BookGrouping;
@@ -41,7 +42,7 @@ class MonthlyReportReader {
     }
 
     /** @param party the brand's */
-    MonthSums sums(String party, YearMonth month, ZoneId zone) {
+    MonthSums sums(PartyId party, YearMonth month, ZoneId zone) {
         AlertCounts alerts = alertRepository.countsBetween(start(month, zone), start(month.plusMonths(1), zone));
         Map<String, PartnerTrade> partners = new HashMap<>();
         alerts.openedByPartner()
@@ -63,7 +64,7 @@ class MonthlyReportReader {
     }
 
     /** Goods are scanned long after they leave the brand, so one month's shipments would be no base for a rate. */
-    private Map<String, Scans> scans(String party, YearMonth month, ZoneId zone, BookGrouping by) {
+    private Map<String, Scans> scans(PartyId party, YearMonth month, ZoneId zone, BookGrouping by) {
         Map<String, Scans> scans = new HashMap<>();
         book.read(BookSelection.ofBrand(party, BookPeriod.ofMonths(1, month, zone), by), StockAndSalesBook.Part.CHECKS)
                 .forEach((name, measures) -> scans.put(name, new Scans(measures.checks(), measures.checked(), 0)));

@@ -1,6 +1,8 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -16,26 +18,26 @@ import java.util.function.UnaryOperator;
  * @param parties the only ones that count, or empty for all
  */
 public record BookSelection(
-        List<String> ownParties,
+        List<PartyId> ownParties,
         BookPeriod period,
         BookGrouping by,
         Goods goods,
         String place,
-        Optional<Set<String>> parties) {
+        Optional<Set<PartyId>> parties) {
     /**
      * @param product its id, or "" for all
      * @param batches of that product, if it is another brand's
      */
-    public record Goods(String product, List<String> batches) {
-        public static final Goods ALL = new Goods("", List.of());
+    public record Goods(ProductId product, List<String> batches) {
+        public static final Goods ALL = new Goods(ProductId.NONE, List.of());
     }
 
     /** All goods of the brand with this party id. */
-    public static BookSelection ofBrand(String party, BookPeriod period, BookGrouping by) {
+    public static BookSelection ofBrand(PartyId party, BookPeriod period, BookGrouping by) {
         return new BookSelection(List.of(party), period, by, Goods.ALL, "", Optional.empty());
     }
 
-    public BookSelection onlyOf(Set<String> someParties) {
+    public BookSelection onlyOf(Set<PartyId> someParties) {
         return new BookSelection(ownParties, period, by, goods, place, Optional.of(Set.copyOf(someParties)));
     }
 

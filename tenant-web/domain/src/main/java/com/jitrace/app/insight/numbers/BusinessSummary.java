@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.goods.catalogue.Price;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.Texts;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
@@ -31,7 +32,7 @@ public record BusinessSummary(
         boolean complete) {
     public record Month(YearMonth month, Measures measures) {}
 
-    public record Dealer(String party, String name, Measures measures) {}
+    public record Dealer(PartyId party, String name, Measures measures) {}
 
     /**
      * One of the figures at the top, in words.

@@ -1,6 +1,8 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteFinder;
@@ -48,7 +50,7 @@ public class BusinessSummaryReader {
 
     /** Of the twelve months up to this one. */
     public BusinessSummary read(OrganisationId brand, YearMonth last) {
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         PartnerDirectory partners = partnerLookup.directory(brand);
         return databases.readOnly(brand, () -> {
             BookPeriod year = BookPeriod.ofMonths(BookPeriod.MONTHS_OF_A_YEAR, last, siteFinder.zone());
@@ -67,7 +69,7 @@ public class BusinessSummaryReader {
                     .entrySet()
                     .stream()
                     .flatMap(row -> partners
-                            .find(row.getKey())
+                            .find(new PartyId(row.getKey()))
                             .map(one -> new BusinessSummary.Dealer(one.party(), one.name(), row.getValue()))
                             .stream())
                     .sorted(Comparator.comparing(BusinessSummary.Dealer::name))
@@ -82,7 +84,7 @@ public class BusinessSummaryReader {
                             .toList(),
                     best,
                     worst(dealers, best),
-                    productRepository.currency(""),
+                    productRepository.currency(ProductId.NONE),
                     !readModelRebuildRepository.isRequested());
         });
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.numbers;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -84,11 +87,11 @@ class CheckMeasureQueries {
                         .andIf(
                                 !selection.goods().product().isEmpty(),
                                 "product_id = ?",
-                                Sql.ascii(selection.goods().product())),
+                                selection.goods().product()),
                 SqlList.inPlace(selection.place(), Sql.of("place")));
     }
 
-    List<GoodsOverviewService.CheckedItem> oftenChecked(String product, int checksMin, int rowsMax) {
+    List<GoodsOverviewService.CheckedItem> oftenChecked(ProductId product, int checksMin, int rowsMax) {
         return Sql.of(
                         "SELECT s.ref, s.item_index, s.checks, (SELECT COUNT(DISTINCT region) FROM item_check c WHERE c.ref = s.ref"
                                 + " AND c.item_index = s.item_index AND c.region <> '') AS regions FROM (SELECT * FROM item_check_sum"
@@ -97,12 +100,12 @@ class CheckMeasureQueries {
                                 .andIf(
                                         !product.isEmpty(),
                                         "ref IN (SELECT b.ref FROM code_batch b WHERE b.product_id = ?)",
-                                        Sql.ascii(product)),
+                                        product),
                         rowsMax)
                 .list(
                         session,
                         row -> new GoodsOverviewService.CheckedItem(
-                                row.getString("ref"),
+                                new BatchRef(row.getString("ref")),
                                 row.getInt("item_index"),
                                 row.getInt("checks"),
                                 row.getInt("regions")));
@@ -110,26 +113,26 @@ class CheckMeasureQueries {
 
     /** The database cannot join items with their ranges quickly, so they are matched here, one batch at a time. */
     private Map<String, Measures> byHolders(BookSelection selection, Sql checks) {
-        Map<String, List<ItemChecks>> byBatch = new HashMap<>();
+        Map<BatchRef, List<ItemChecks>> byBatch = new HashMap<>();
         Sql.of(
                 "SELECT name, ref, item_index, SUM(checks) AS checks FROM (?) c GROUP BY ref, item_index, name ORDER BY ref, item_index",
                 checks)
                 .stream(
                         session,
-                        row -> byBatch.computeIfAbsent(row.getString("ref"), ref -> new ArrayList<>())
+                        row -> byBatch.computeIfAbsent(new BatchRef(row.getString("ref")), ref -> new ArrayList<>())
                                 .add(new ItemChecks(
                                         row.getString("name"), row.getInt("item_index"), row.getLong("checks"))));
         UnaryOperator<String> naming = selection.naming();
         Map<String, Measures> sums = new HashMap<>();
         byBatch.forEach((ref, items) -> {
-            NavigableMap<Integer, String> holders =
+            NavigableMap<Integer, PartyId> holders =
                     holders(ref, items.getFirst().itemIndex(), items.getLast().itemIndex());
             for (ItemChecks item : items) {
-                String holder = Objects.requireNonNull(holders.floorEntry(item.itemIndex()))
+                PartyId holder = Objects.requireNonNull(holders.floorEntry(item.itemIndex()))
                         .getValue();
                 if (selection.parties().map(parties -> parties.contains(holder)).orElse(true)) {
                     sums.merge(
-                            selection.by() == BookGrouping.PARTY ? holder : naming.apply(item.name()),
+                            selection.by() == BookGrouping.PARTY ? holder.value() : naming.apply(item.name()),
                             measures(item.checks(), 1),
                             Measures::plus);
                 }
@@ -139,8 +142,8 @@ class CheckMeasureQueries {
     }
 
     /** By the first index of each range; "" before the release. */
-    private NavigableMap<Integer, String> holders(String ref, int first, int last) {
-        NavigableMap<Integer, String> holders = new TreeMap<>();
+    private NavigableMap<Integer, PartyId> holders(BatchRef ref, int first, int last) {
+        NavigableMap<Integer, PartyId> holders = new TreeMap<>();
         ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last)
                 .forEach(run -> holders.put(run.first(), run.state().custody().holder()));
         return holders;

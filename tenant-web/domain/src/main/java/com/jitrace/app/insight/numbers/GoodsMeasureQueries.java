@@ -2,6 +2,7 @@ package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.channel.flow.FilteredCheckTotalQueries;
 import com.jitrace.app.consumer.scananalysis.CheckConcern;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.listing.SqlList;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -55,7 +56,7 @@ class GoodsMeasureQueries {
     }
 
     /** @param party and place are "" unless the selection needs them */
-    record Flows(String name, String party, String place, String kind, long items, long worth, long unpriced) {}
+    record Flows(String name, PartyId party, String place, String kind, long items, long worth, long unpriced) {}
 
     private final Session session;
     private final QueryCache cache;
@@ -106,7 +107,7 @@ class GoodsMeasureQueries {
                         makers));
         Sql query = Sql.of("(?) UNION ALL (?)", leaving, arriving);
         List<Flows> rows = cache.get(FLOWS, query.asKey(), () -> query.list(session, Flows.class));
-        Map<String, String> destinations = selection.needsPlaces() ? destinations(rows) : Map.of();
+        Map<PartyId, String> destinations = selection.needsPlaces() ? destinations(rows) : Map.of();
         UnaryOperator<String> naming = selection.naming();
         Map<String, Measures> sums = new HashMap<>();
         for (Flows row : rows) {
@@ -153,8 +154,8 @@ class GoodsMeasureQueries {
     }
 
     /** Shipments count in their receiver's territory; if that has several countries, where it has recorded the most goods. */
-    private Map<String, String> destinations(List<Flows> rows) {
-        Map<String, String> destinations = new HashMap<>(deliveryStateQueries.destinations());
+    private Map<PartyId, String> destinations(List<Flows> rows) {
+        Map<PartyId, String> destinations = new HashMap<>(deliveryStateQueries.destinations());
         destinations.putAll(goodsSumQueries.mainPlaces(rows.stream()
                 .map(Flows::party)
                 .filter(party -> "".equals(destinations.get(party)))
@@ -260,11 +261,7 @@ class GoodsMeasureQueries {
     private static Sql narrowed(BookSelection selection, String party) {
         BookSelection.Goods goods = selection.goods();
         return Sql.of("TRUE")
-                .andIf(
-                        !goods.product().isEmpty(),
-                        "product_id = ? OR ref IN (?)",
-                        Sql.ascii(goods.product()),
-                        goods.batches())
+                .andIf(!goods.product().isEmpty(), "product_id = ? OR ref IN (?)", goods.product(), goods.batches())
                 .andIf(
                         selection.parties().isPresent(),
                         party + " IN (?)",

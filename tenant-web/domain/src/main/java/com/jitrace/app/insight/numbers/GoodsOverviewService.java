@@ -2,6 +2,8 @@ package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.scananalysis.CheckHistoryRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -36,14 +38,14 @@ public class GoodsOverviewService {
      * @param product its id, or ""
      * @param place ISO 3166 country or region, or ""
      */
-    public record Cut(int days, int months, String product, String place) {
-        public Cut(int days, String product, String place) {
+    public record Cut(int days, int months, ProductId product, String place) {
+        public Cut(int days, ProductId product, String place) {
             this(days, 0, product, place);
         }
     }
 
     /** An item with all its checks so far; the index counts from 0. */
-    public record CheckedItem(String ref, int index, int checks, int regions) {}
+    public record CheckedItem(BatchRef ref, int index, int checks, int regions) {}
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;
@@ -106,8 +108,10 @@ public class GoodsOverviewService {
     public Map<GoodsNameQueries.BatchProduct, Measures> byProduct(Cut cut) {
         Map<String, Measures> sums = read(cut, BookGrouping.PRODUCT);
         Map<String, GoodsNameQueries.BatchProduct> products = new HashMap<>(goodsNameQueries.ownProducts());
-        products.putAll(goodsNameQueries.products(
-                sums.keySet().stream().filter(key -> !products.containsKey(key)).toList()));
+        products.putAll(goodsNameQueries.products(sums.keySet().stream()
+                .filter(key -> !products.containsKey(key))
+                .map(BatchRef::new)
+                .toList()));
         return sums.entrySet().stream()
                 .filter(sum -> products.containsKey(sum.getKey()))
                 .collect(Collectors.toMap(
@@ -121,14 +125,14 @@ public class GoodsOverviewService {
     }
 
     /** Returns the brand's items with the most checks, of one product or of all (""). */
-    public List<CheckedItem> oftenChecked(String product) {
+    public List<CheckedItem> oftenChecked(ProductId product) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> checkMeasureQueries.oftenChecked(product, CHECKS_MIN, OFTEN_CHECKED_MAX));
     }
 
     /** The checks of an item; none unless it is the signed-in brand's. */
-    public CheckHistory checksOf(String ref, int index) {
+    public CheckHistory checksOf(BatchRef ref, int index) {
         return databases.inTransaction(
                 user.required().organisation(), () -> checkHistoryRepository.of(ref, index, clock.millis()));
     }

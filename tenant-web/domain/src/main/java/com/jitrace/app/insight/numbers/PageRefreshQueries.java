@@ -1,6 +1,8 @@
 package com.jitrace.app.insight.numbers;
 
 import com.jitrace.app.goods.transport.VisibleTransportQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -63,7 +65,7 @@ public class PageRefreshQueries {
      * @param region ISO 3166-2, or ""
      */
     public record Happening(
-            long at, String act, String author, String to, String ref, String region, long items, long leaf) {}
+            long at, String act, String author, PartyId to, BatchRef ref, String region, long items, long leaf) {}
 
     private final Databases databases;
     private final CurrentUser user;

@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.salesperson;
 
 import com.jitrace.app.channel.alert.AlertRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.BookSelection;
@@ -59,12 +60,13 @@ public class OwnDealerService {
      * @param days up to and including today
      * @param party of one of their dealers, or "" for all; any other gives no rows
      */
-    public DealerTrade trade(int days, String party) {
+    public DealerTrade trade(int days, PartyId party) {
         List<PartnerDirectoryEntry> dealers = dealers().stream()
                 .filter(dealer -> party.isEmpty() || dealer.party().equals(party))
                 .toList();
-        Set<String> parties = dealers.stream().map(PartnerDirectoryEntry::party).collect(Collectors.toSet());
-        String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
+        Set<PartyId> parties =
+                dealers.stream().map(PartnerDirectoryEntry::party).collect(Collectors.toSet());
+        PartyId brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         return unitOfWork.readOnly(() -> {
             BookPeriod period = BookPeriod.ofDays(days, siteFinder.dayAt(unitOfWork.now()), siteFinder.zone());
             Map<String, Measures> byParty = book.read(
@@ -77,8 +79,8 @@ public class OwnDealerService {
                     StockAndSalesBook.Part.TRADE);
             return new DealerTrade(
                     dealers.stream()
-                            .map(dealer ->
-                                    new DealerTrade.Dealer(dealer, byParty.getOrDefault(dealer.party(), Measures.NONE)))
+                            .map(dealer -> new DealerTrade.Dealer(
+                                    dealer, byParty.getOrDefault(dealer.party().value(), Measures.NONE)))
                             .toList(),
                     new TreeMap<>(byDay)
                             .descendingMap().entrySet().stream()
@@ -89,7 +91,7 @@ public class OwnDealerService {
 
     /** The open ones, strongest first. */
     public List<DealerAlert> alerts(Texts texts) {
-        List<String> parties = dealerAssignments.dealersOf(unitOfWork.user()).stream()
+        List<PartyId> parties = dealerAssignments.dealersOf(unitOfWork.user()).stream()
                 .map(PartnerDirectoryEntry::party)
                 .toList();
         return unitOfWork.readOnly(() -> alertRepository.openOfPartners(parties)).stream()

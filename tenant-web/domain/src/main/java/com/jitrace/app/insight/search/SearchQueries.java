@@ -7,6 +7,9 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.ProductSearchQueries;
 import com.jitrace.app.organisation.account.Allowed;
@@ -140,11 +143,11 @@ public class SearchQueries {
                 .toList();
     }
 
-    private boolean isKnown(String ref, int index) {
+    private boolean isKnown(BatchRef ref, int index) {
         return read(() -> !readModelQueries.state(ref, index).status().isEmpty());
     }
 
-    private String product(String ref) {
+    private String product(BatchRef ref) {
         return goodsNameQueries.products(List.of(ref)).values().stream()
                 .map(GoodsNameQueries.BatchProduct::name)
                 .findFirst()
@@ -166,10 +169,10 @@ public class SearchQueries {
     }
 
     private List<SearchMatch> orders(SearchTextInterpretation text) {
-        String ref = text.ref();
-        List<String> ownParties = goodsNameQueries.ownParties();
+        BatchRef ref = text.ref();
+        List<PartyId> ownParties = goodsNameQueries.ownParties();
         return read(() -> goodsSumQueries.isFollowed(ref, ownParties))
-                ? List.of(new SearchMatch(SearchMatch.Kind.ORDER, ref, ref, product(ref), false))
+                ? List.of(new SearchMatch(SearchMatch.Kind.ORDER, ref.value(), ref.value(), product(ref), false))
                 : List.of();
     }
 
@@ -252,8 +255,8 @@ public class SearchQueries {
         Sql query = Sql.of(
                 "SELECT DISTINCT ref FROM (?) h WHERE ref IN (?)",
                 GoodsSumQueries.followedBy(goodsNameQueries.ownParties()),
-                goodsNameQueries.named(text, "").batches());
-        List<String> refs = read(() -> query.texts(session));
+                goodsNameQueries.named(text, ProductId.NONE).batches());
+        List<BatchRef> refs = read(() -> query.ids(session, BatchRef::new));
         return goodsNameQueries.products(refs).values().stream()
                 .distinct()
                 .sorted(Comparator.comparing(GoodsNameQueries.BatchProduct::name))

@@ -2,6 +2,7 @@ package com.jitrace.app.insight.search;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.text.ItemNumberRange;
 import java.text.Normalizer;
@@ -30,8 +31,8 @@ record SearchTextInterpretation(String text) {
     }
 
     /** The batch, if the text is the beginning of a code. */
-    String ref() {
+    BatchRef ref() {
         String code = AsciiColumn.searchValue(code()).toUpperCase(Locale.ROOT);
-        return code.substring(0, Math.min(code.length(), REF_CHARACTERS));
+        return new BatchRef(code.substring(0, Math.min(code.length(), REF_CHARACTERS)));
     }
 }

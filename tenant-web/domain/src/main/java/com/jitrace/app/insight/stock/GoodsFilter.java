@@ -1,5 +1,6 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.identifier.ProductId;
 import java.util.List;
 
 /**
@@ -9,7 +10,7 @@ import java.util.List;
  * @param holder party id of the holder or the receiver, or {@link #SELF}
  * @param place ISO 3166 country or region
  */
-public record GoodsFilter(String text, String product, String holder, String place, Stage stage) {
+public record GoodsFilter(String text, ProductId product, String holder, String place, Stage stage) {
     public static final String SELF = "me";
 
     /** Where in their life the goods are. */
@@ -28,7 +29,7 @@ public record GoodsFilter(String text, String product, String holder, String pla
     }
 
     public static GoodsFilter of(Stage stage) {
-        return new GoodsFilter("", "", "", "", stage);
+        return new GoodsFilter("", ProductId.NONE, "", "", stage);
     }
 
     boolean dependsOnArrivals() {

@@ -1,6 +1,9 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -161,9 +164,9 @@ public class GoodsListQueries {
                 ? databases.readOnly(
                         user.required().organisation(), () -> deliveryStateQueries.prepared("h", clock.millis()))
                 : arrivals();
-        List<String> holders = filter.holder().equals(GoodsFilter.SELF)
+        List<PartyId> holders = filter.holder().equals(GoodsFilter.SELF)
                 ? goodsNameQueries.ownParties()
-                : List.of(Sql.ascii(filter.holder()));
+                : List.of(new PartyId(Sql.ascii(filter.holder())));
         return Sql.of(
                         "? AND ? AND ?",
                         stage(filter, arrivals),
@@ -219,7 +222,7 @@ public class GoodsListQueries {
 
     /** The labels of the outermost cases and pallets in which these groups are on their way to this organisation. */
     public Map<GoodsSumKey, List<String>> arrivingIn(List<GoodsSumKey> groups) {
-        List<String> refs = groups.stream()
+        List<BatchRef> refs = groups.stream()
                 .filter(group -> goodsNameQueries.ownParties().contains(group.addressee()))
                 .map(GoodsSumKey::ref)
                 .toList();
@@ -249,7 +252,7 @@ public class GoodsListQueries {
     }
 
     private List<String> places() {
-        Map<String, String> destinations = deliveryStateQueries.destinations();
+        Map<PartyId, String> destinations = deliveryStateQueries.destinations();
         return Stream.concat(
                         goodsSumQueries.places().stream(),
                         goodsSumQueries.addressees().stream().map(party -> destinations.getOrDefault(party, "")))
@@ -332,9 +335,9 @@ public class GoodsListQueries {
 
     private static GoodsSumKey group(ResultSet row) throws SQLException {
         return new GoodsSumKey(
-                row.getString("ref"),
-                row.getString("custodian"),
-                row.getString("addressee"),
+                new BatchRef(row.getString("ref")),
+                new PartyId(row.getString("custodian")),
+                new PartyId(row.getString("addressee")),
                 row.getString("place"),
                 row.getString("status"));
     }
@@ -391,7 +394,7 @@ public class GoodsListQueries {
         return Sql.of("(?) h", GoodsSumQueries.followedBy(goodsNameQueries.ownParties()));
     }
 
-    private Sql ofNamedGoods(String text, String product) {
+    private Sql ofNamedGoods(String text, ProductId product) {
         if (text.isEmpty() && product.isEmpty()) {
             return Sql.of("TRUE");
         }

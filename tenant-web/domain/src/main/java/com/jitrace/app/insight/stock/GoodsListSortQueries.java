@@ -1,5 +1,7 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -56,8 +58,8 @@ class GoodsListSortQueries {
 
     /** The names of their products are in the brands' databases. */
     List<String> batchesOfOthersByName() {
-        List<String> ownParties = goodsNameQueries.ownParties();
-        List<String> refs = databases.inTransaction(
+        List<PartyId> ownParties = goodsNameQueries.ownParties();
+        List<BatchRef> refs = databases.inTransaction(
                 currentUser.required().organisation(), () -> goodsSumQueries.batchesOfOtherBrands(ownParties));
         return byName(goodsNameQueries.products(refs), GoodsNameQueries.BatchProduct::name);
     }

@@ -1,5 +1,8 @@
 package com.jitrace.app.insight.stock;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
@@ -35,7 +38,7 @@ public class GoodsNameQueries {
     private static final int NAMED_BATCHES_MAX = 200;
 
     /** A search names these batches, and all batches of these products. */
-    public record NamedGoods(List<String> ownProducts, List<String> batches) {}
+    public record NamedGoods(List<ProductId> ownProducts, List<String> batches) {}
 
     public record BatchProduct(OrganisationId brand, String id, String name, String unit) {}
 
@@ -78,7 +81,7 @@ public class GoodsNameQueries {
     }
 
     /** The ids with which this organisation appears on the chain. */
-    public List<String> ownParties() {
+    public List<PartyId> ownParties() {
         return own().stream().map(Party::id).toList();
     }
 
@@ -86,7 +89,7 @@ public class GoodsNameQueries {
     public Map<String, String> parties() {
         if (names == null) {
             Map<String, String> all = new LinkedHashMap<>();
-            directory().all().forEach(partner -> all.put(partner.party(), partner.name()));
+            directory().all().forEach(partner -> all.put(partner.party().value(), partner.name()));
             all.putAll(others());
             names = all;
         }
@@ -94,8 +97,8 @@ public class GoodsNameQueries {
     }
 
     /** Returns the name of one of the {@link #parties}, without going through all. */
-    public Optional<String> party(String id) {
-        return Optional.ofNullable(others().get(id))
+    public Optional<String> party(PartyId id) {
+        return Optional.ofNullable(others().get(id.value()))
                 .or(() -> directory().find(id).map(PartnerDirectoryEntry::name));
     }
 
@@ -112,14 +115,15 @@ public class GoodsNameQueries {
             SignedInUser who = user.required();
             Map<String, String> all = new HashMap<>();
             for (Party party : own()) {
-                all.put(party.id(), who.organisationName());
+                all.put(party.id().value(), who.organisationName());
                 if (!party.tenant().equals(who.organisation())) {
                     organisationDirectory
                             .find(party.tenant())
-                            .ifPresent(brand -> all.put(organisationDirectory.brandParty(brand.id()), brand.name()));
+                            .ifPresent(brand -> all.put(
+                                    organisationDirectory.brandParty(brand.id()).value(), brand.name()));
                     partnerLookup
                             .addressees(who.organisation(), party.tenant())
-                            .forEach(one -> all.put(one.party(), one.name()));
+                            .forEach(one -> all.put(one.party().value(), one.name()));
                 }
             }
             others = all;
@@ -148,7 +152,7 @@ public class GoodsNameQueries {
     }
 
     /** The products of batches, by the batch; the caller has found the batches in this organisation's read model. */
-    public Map<String, BatchProduct> products(Collection<String> refs) {
+    public Map<String, BatchProduct> products(Collection<BatchRef> refs) {
         Map<String, BatchProduct> all = new HashMap<>();
         Sql query = Sql.of(
                 "SELECT b.ref, p.id, p.name, p.unit FROM code_batch b JOIN product p ON p.id = b.product_id WHERE b.ref IN (?)",
@@ -176,11 +180,11 @@ public class GoodsNameQueries {
      *
      * @param product id of the only product that counts, or ""
      */
-    public NamedGoods named(String text, String product) {
-        return named.computeIfAbsent(List.of(text, product), asked -> find(text, product));
+    public NamedGoods named(String text, ProductId product) {
+        return named.computeIfAbsent(List.of(text, product.value()), asked -> find(text, product));
     }
 
-    private NamedGoods find(String text, String product) {
+    private NamedGoods find(String text, ProductId product) {
         List<String> batches = batchesOfOtherBrands(text, product);
         return databases.readOnly(user.required().organisation(), () -> {
             List<String> own = productSearchQueries.batches(text, product, NAMED_BATCHES_MAX);
@@ -191,11 +195,11 @@ public class GoodsNameQueries {
     }
 
     /** Returns the batches of a product of one of the brands for which the organisation works. */
-    public List<String> batchesOfOtherBrands(String product) {
+    public List<String> batchesOfOtherBrands(ProductId product) {
         return batchesOfOtherBrands("", product);
     }
 
-    private List<String> batchesOfOtherBrands(String text, String product) {
+    private List<String> batchesOfOtherBrands(String text, ProductId product) {
         return own().stream()
                 .filter(party -> !party.tenant().equals(user.required().organisation()))
                 .flatMap(party -> databases

@@ -24,9 +24,9 @@ public record GoodsRow(
     public String key() {
         return String.join(
                 "_",
-                group.ref(),
-                group.custodian(),
-                group.addressee(),
+                group.ref().value(),
+                group.custodian().value(),
+                group.addressee().value(),
                 group.place(),
                 group.status(),
                 String.valueOf(items),

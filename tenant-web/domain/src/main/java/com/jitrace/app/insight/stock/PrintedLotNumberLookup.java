@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
@@ -45,7 +46,7 @@ public class PrintedLotNumberLookup {
     }
 
     /** @param index from 0 */
-    public Optional<String> of(String ref, int index) {
+    public Optional<String> of(BatchRef ref, int index) {
 
         return goodsNameQueries.products(List.of(ref)).values().stream()
                 .flatMap(product ->
@@ -68,7 +69,8 @@ public class PrintedLotNumberLookup {
                 groups.stream().map(GoodsSumKey::status).distinct().toList();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
+                        one -> one.getValue().brand(),
+                        Collectors.mapping(entry -> new BatchRef(entry.getKey()), Collectors.toList())))
                 .forEach((brand, refs) -> {
                     List<GroupLot> found = read(brand, refs, states);
                     Set<String> ids = found.stream()
@@ -82,7 +84,7 @@ public class PrintedLotNumberLookup {
         return all;
     }
 
-    private List<GroupLot> read(OrganisationId brand, List<String> refs, List<String> statuses) {
+    private List<GroupLot> read(OrganisationId brand, List<BatchRef> refs, List<String> statuses) {
         return databases.readOnly(brand, () -> itemRunRepository.states(refs, statuses)).stream()
                 .map(one -> new GroupLot(
                         GoodsSumKey.of(one.ref(), one.state()), one.state().lot()))

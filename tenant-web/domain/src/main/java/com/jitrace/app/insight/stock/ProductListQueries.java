@@ -2,6 +2,9 @@ package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -38,7 +41,7 @@ public class ProductListQueries {
     public record ProductRow(Product product, long codes, long inMarket, long checks) {}
 
     /** An order for choosing. */
-    public record OrderName(String ref, String product) {}
+    public record OrderName(BatchRef ref, String product) {}
 
     /** The last stretch of an order's items that are not released, counted from 0, and the number of such items before it. */
     public record Unreleased(int first, int last, long others) {}
@@ -72,22 +75,22 @@ public class ProductListQueries {
     /** The text is a part of a name, GTIN or SKU. */
     public ListRows<ProductRow> products(ListQuery query) {
         return read(() -> productSearchQueries.pageOfProducts(query, lastUncountedDay()))
-                .load(ids -> read(() -> rows(ids)));
+                .load(ids -> read(() -> rows(ids.stream().map(ProductId::new).toList())));
     }
 
     private long lastUncountedDay() {
         return Duration.ofMillis(clock.millis()).toDays() - CHECKED_DAYS;
     }
 
-    private List<ProductRow> rows(List<String> ids) {
-        Map<String, Long> codes = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.ALL);
-        Map<String, Long> inMarket = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.IN_MARKET);
-        Map<String, Long> checks = Sql.of(
+    private List<ProductRow> rows(List<ProductId> ids) {
+        Map<ProductId, Long> codes = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.ALL);
+        Map<ProductId, Long> inMarket = goodsSumQueries.itemsByProduct(ids, GoodsSumQueries.Counted.IN_MARKET);
+        Map<ProductId, Long> checks = Sql.of(
                         "SELECT product_id, SUM(checks) FROM check_day WHERE product_id IN (?) AND epoch_day > ? GROUP BY product_id",
                         ids,
                         lastUncountedDay())
-                .sums(session);
-        return session.findMultiple(Product.class, ids).stream()
+                .sumsBy(session, ProductId::new);
+        return session.findMultiple(Product.class, Identifier.values(ids)).stream()
                 .map(one -> new ProductRow(
                         one,
                         codes.getOrDefault(one.id(), 0L),
@@ -114,7 +117,7 @@ public class ProductListQueries {
 
     /** The orders of a product, or of all for ""; newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public ListRows<CodeBatch> orders(String product, ListQuery query) {
+    public ListRows<CodeBatch> orders(ProductId product, ListQuery query) {
 
         return read(() -> productSearchQueries.pageOfOrders(product, query))
                 .load(ids -> read(() -> session.findMultiple(CodeBatch.class, ids)));
@@ -125,11 +128,11 @@ public class ProductListQueries {
         return read(() -> Sql.of(
                         "SELECT b.ref, p.name FROM (?) b JOIN product p ON p.id = b.product_id ORDER BY b.leaf_index DESC",
                         StockQueries.productsOfBatches())
-                .list(session, row -> new OrderName(row.getString("ref"), row.getString("name"))));
+                .list(session, row -> new OrderName(new BatchRef(row.getString("ref")), row.getString("name"))));
     }
 
     /** By the order, for those that have such items. */
-    public Map<String, Unreleased> unreleased() {
+    public Map<BatchRef, Unreleased> unreleased() {
         return read(goodsSumQueries::unreleased).stream()
                 .collect(Collectors.toMap(
                         GoodsSumQueries.UnreleasedItems::ref,
@@ -140,14 +143,14 @@ public class ProductListQueries {
     }
 
     /** Those of these orders that are on the chain. */
-    public List<String> certified(List<String> refs) {
+    public List<BatchRef> certified(List<BatchRef> refs) {
         return read(() -> batchLotAndProductQueries.productsByRef(Set.copyOf(refs))).keySet().stream()
                 .sorted()
                 .toList();
     }
 
     /** The number of an order's items by their status. */
-    public Map<String, Long> itemsOf(String ref) {
+    public Map<String, Long> itemsOf(BatchRef ref) {
         return read(() -> goodsSumQueries.itemsByStatus(ref));
     }
 
@@ -156,7 +159,7 @@ public class ProductListQueries {
     }
 
     /** The names of these products by their id. */
-    public Map<String, String> names(Collection<String> ids) {
+    public Map<String, String> names(Collection<ProductId> ids) {
         return read(() -> Sql.of("SELECT id, name FROM product WHERE id IN (?)", ids)
                         .list(session, row -> Map.entry(row.getString("id"), row.getString("name"))))
                 .stream()

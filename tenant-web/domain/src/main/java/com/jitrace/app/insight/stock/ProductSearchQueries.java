@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -47,7 +48,7 @@ public class ProductSearchQueries {
                 .keys(session, query);
     }
 
-    ListRows<String> pageOfOrders(String product, ListQuery query) {
+    ListRows<String> pageOfOrders(ProductId product, ListQuery query) {
         return new SqlList("b.ref", orders(query.text(), product), "b.ordered_at DESC, b.ref")
                 .sortable("product", "p.name")
                 .sortable("batch", "b.ref")
@@ -57,7 +58,7 @@ public class ProductSearchQueries {
     }
 
     /** The limit does not apply to the batch whose reference is the text. */
-    List<String> batches(String text, String product, int rowsMax) {
+    List<String> batches(String text, ProductId product, int rowsMax) {
         return Sql.of(
                         "(SELECT b.ref FROM ? AND b.ref = ?) UNION (SELECT b.ref FROM ? LIMIT ?)",
                         orders("", product),
@@ -67,13 +68,13 @@ public class ProductSearchQueries {
                 .texts(session);
     }
 
-    List<String> productIds(String text, String product) {
+    List<ProductId> productIds(String text, ProductId product) {
         return Sql.of(
                         "SELECT p.id FROM product p WHERE ? ORDER BY p.id",
                         Sql.of("TRUE")
                                 .andIf(!text.isEmpty(), "?", named(text))
-                                .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)))
-                .texts(session);
+                                .andIf(!product.isEmpty(), "p.id = ?", product))
+                .ids(session, ProductId::new);
     }
 
     /** Joins {@code s.total} if the list is sorted by a sum. One pass over a table is faster than a look-up for each product. */
@@ -93,12 +94,12 @@ public class ProductSearchQueries {
     }
 
     /** Joins the orders {@code b} that the text names with their products {@code p}. An empty text or product stands for all. */
-    private static Sql orders(String text, String product) {
+    private static Sql orders(String text, ProductId product) {
         return Sql.of(
                 "code_batch b JOIN product p ON p.id = b.product_id WHERE ?",
                 Sql.of("TRUE")
                         .andIf(!text.isEmpty(), "? OR b.ref = ?", named(text), Sql.ascii(text))
-                        .andIf(!product.isEmpty(), "p.id = ?", Sql.ascii(product)));
+                        .andIf(!product.isEmpty(), "p.id = ?", product));
     }
 
     /** The condition for products {@code p} with each word of this text in name, SKU or GTIN, or with the GTIN of this scan. */

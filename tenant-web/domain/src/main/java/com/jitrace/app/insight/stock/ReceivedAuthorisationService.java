@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -57,7 +58,12 @@ public class ReceivedAuthorisationService {
                     party.tenant(),
                     () -> given.stream()
                             .filter(one -> one.toParty().equals(party.id()))
-                            .map(one -> new Right(brand, one, productRepository.names(one.products())))
+                            .map(one -> new Right(
+                                    brand,
+                                    one,
+                                    productRepository.names(one.products().stream()
+                                            .map(ProductId::new)
+                                            .toList())))
                             .toList()));
         }
         return all;

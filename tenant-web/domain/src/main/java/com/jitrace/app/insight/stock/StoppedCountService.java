@@ -3,6 +3,7 @@ package com.jitrace.app.insight.stock;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.goods.movement.rule.StoppedGoods;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -66,7 +67,7 @@ public class StoppedCountService {
     }
 
     /** Whether one item would count as {@link #held}; false if this organisation may not see it. */
-    public boolean isHeld(String ref, int index) {
+    public boolean isHeld(BatchRef ref, int index) {
         return visibleItemService
                 .find(ref, index)
                 .flatMap(visible -> codeLookup.findBatch(ref))
@@ -81,11 +82,12 @@ public class StoppedCountService {
     private Map<GoodsSumKey, Long> among(
             List<GoodsSumKey> groups,
             Map<String, GoodsNameQueries.BatchProduct> products,
-            Function<List<String>, Map<String, BitSet>> ofBatches) {
-        Map<String, BitSet> stopped = new HashMap<>();
+            Function<List<BatchRef>, Map<BatchRef, BitSet>> ofBatches) {
+        Map<BatchRef, BitSet> stopped = new HashMap<>();
         products.entrySet().stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.getValue().brand(), Collectors.mapping(Map.Entry::getKey, Collectors.toList())))
+                        one -> one.getValue().brand(),
+                        Collectors.mapping(entry -> new BatchRef(entry.getKey()), Collectors.toList())))
                 .forEach((brand, refs) -> stopped.putAll(databases.inTransaction(brand, () -> ofBatches.apply(refs))));
         List<GoodsSumKey> touched = groups.stream()
                 .filter(group -> group.status().equals(ItemState.RELEASED) && stopped.containsKey(group.ref()))

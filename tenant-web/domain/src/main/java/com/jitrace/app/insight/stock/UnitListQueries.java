@@ -1,6 +1,7 @@
 package com.jitrace.app.insight.stock;
 
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -31,7 +32,7 @@ public class UnitListQueries {
      */
     public record UnitRow(String id, String sscc, ItemState.Custody custody, int cases, Map<String, Long> items) {}
 
-    private record LabelledUnit(String id, String sscc, String custodian, String addressee, String place) {}
+    private record LabelledUnit(String id, String sscc, PartyId custodian, PartyId addressee, String place) {}
 
     private final Databases databases;
     private final GoodsNameQueries goodsNameQueries;

@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.key;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.ByteBuffer;
@@ -25,8 +27,8 @@ public final class DerivedKeys {
         this.organisationKey = organisationKey;
     }
 
-    public byte[] batchKey(String ref) {
-        return derive(ref, "batch-key");
+    public byte[] batchKey(BatchRef ref) {
+        return derive(ref.value(), "batch-key");
     }
 
     /** Tells consumers' networks apart without naming them. */
@@ -41,13 +43,14 @@ public final class DerivedKeys {
     }
 
     /** @param gtin 14 digits */
-    public String productId(String gtin) {
-        return HexFormat.of().formatHex(cipher(true, ascii(BEFORE_GTIN + gtin)));
+    public ProductId productId(String gtin) {
+        return new ProductId(HexFormat.of().formatHex(cipher(true, ascii(BEFORE_GTIN + gtin))));
     }
 
     /** Empty for the random ids of earlier releases. */
-    public Optional<String> gtinOf(String productId) {
-        return Optional.of(new String(cipher(false, HexFormat.of().parseHex(productId)), StandardCharsets.US_ASCII))
+    public Optional<String> gtinOf(ProductId productId) {
+        return Optional.of(new String(
+                        cipher(false, HexFormat.of().parseHex(productId.value())), StandardCharsets.US_ASCII))
                 .filter(text -> text.matches(BEFORE_GTIN + "[0-9]{14}"))
                 .map(text -> text.substring(BEFORE_GTIN.length()));
     }

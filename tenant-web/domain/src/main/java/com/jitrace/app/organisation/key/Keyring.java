@@ -1,5 +1,7 @@
 package com.jitrace.app.organisation.key;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,7 +33,7 @@ public class Keyring {
     }
 
     /** The party's signing key; the first call creates it. */
-    public PartyKey partyKey(OrganisationId organisation, String partyId, OrganisationId tenant) {
+    public PartyKey partyKey(OrganisationId organisation, PartyId partyId, OrganisationId tenant) {
         return organisationKeyRepository
                 .findPartyKey(partyId)
                 .orElseGet(() -> takeOver(
@@ -44,7 +46,7 @@ public class Keyring {
 
     /** Stores the key of a party that is on the chain already; repeatable. */
     public PartyKey takeOver(
-            OrganisationId organisation, String partyId, OrganisationId tenant, String keyId, byte[] seed) {
+            OrganisationId organisation, PartyId partyId, OrganisationId tenant, String keyId, byte[] seed) {
         Optional<PartyKey> found = organisationKeyRepository.findPartyKey(partyId);
         if (found.isPresent()) {
             return found.get();
@@ -55,7 +57,12 @@ public class Keyring {
                 keyId,
                 publicKey(seed),
                 KeyWrapper.wrap(
-                        organisationKey(organisation), seed, organisation.value(), "party seed", partyId, random),
+                        organisationKey(organisation),
+                        seed,
+                        organisation.value(),
+                        "party seed",
+                        partyId.value(),
+                        random),
                 clock.millis());
         organisationKeyRepository.insert(added);
         return added;
@@ -69,7 +76,11 @@ public class Keyring {
     /** The Ed25519 seed (32 bytes) of a party's key; throws when this organisation has no such party. */
     public byte[] seed(OrganisationId organisation, PartyKey key) {
         return KeyWrapper.unwrap(
-                organisationKey(organisation), key.wrappedSeed(), organisation.value(), "party seed", key.partyId());
+                organisationKey(organisation),
+                key.wrappedSeed(),
+                organisation.value(),
+                "party seed",
+                key.partyId().value());
     }
 
     /** A new random key (32 bytes). */
@@ -82,12 +93,14 @@ public class Keyring {
     }
 
     /** Wraps the key of a batch of codes for storage beside the batch. */
-    public byte[] wrapBatchKey(OrganisationId organisation, String ref, byte[] batchKey) {
-        return KeyWrapper.wrap(organisationKey(organisation), batchKey, organisation.value(), "batch key", ref, random);
+    public byte[] wrapBatchKey(OrganisationId organisation, BatchRef ref, byte[] batchKey) {
+        return KeyWrapper.wrap(
+                organisationKey(organisation), batchKey, organisation.value(), "batch key", ref.value(), random);
     }
 
-    public byte[] unwrapBatchKey(OrganisationId organisation, String ref, byte[] wrapped) {
-        return KeyWrapper.unwrap(organisationKey(organisation), wrapped, organisation.value(), "batch key", ref);
+    public byte[] unwrapBatchKey(OrganisationId organisation, BatchRef ref, byte[] wrapped) {
+        return KeyWrapper.unwrap(
+                organisationKey(organisation), wrapped, organisation.value(), "batch key", ref.value());
     }
 
     /** Wraps a secret of a connection; it opens only with the same kind and name. */

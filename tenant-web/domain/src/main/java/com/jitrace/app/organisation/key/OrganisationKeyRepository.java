@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.key;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -26,12 +27,12 @@ public class OrganisationKeyRepository {
     }
 
     /** The parties as which the organisation of the open database can sign. */
-    public Set<String> parties() {
-        return Set.copyOf(Sql.of("SELECT party_id FROM party_key").texts(session));
+    public Set<PartyId> parties() {
+        return Set.copyOf(Sql.of("SELECT party_id FROM party_key").ids(session, PartyId::new));
     }
 
-    public Optional<PartyKey> findPartyKey(String id) {
-        return Optional.ofNullable(session.find(PartyKey.class, id));
+    public Optional<PartyKey> findPartyKey(PartyId id) {
+        return Optional.ofNullable(session.find(PartyKey.class, Sql.ascii(id)));
     }
 
     void insert(PartyKey partyKey) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.key;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -20,8 +21,8 @@ public class PartyKey {
     @SuppressWarnings("NullAway.Init")
     protected PartyKey() {}
 
-    PartyKey(String partyId, String tenantId, String keyId, byte[] publicKey, byte[] wrappedSeed, long createdAt) {
-        this.partyId = partyId;
+    PartyKey(PartyId partyId, String tenantId, String keyId, byte[] publicKey, byte[] wrappedSeed, long createdAt) {
+        this.partyId = partyId.value();
         this.tenantId = tenantId;
         this.keyId = keyId;
         this.publicKey = publicKey;
@@ -29,8 +30,8 @@ public class PartyKey {
         this.createdAt = createdAt;
     }
 
-    public String partyId() {
-        return partyId;
+    public PartyId partyId() {
+        return new PartyId(partyId);
     }
 
     /** Organisation id of the brand for which the party acts. */

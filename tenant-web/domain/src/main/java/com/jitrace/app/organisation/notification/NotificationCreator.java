@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -105,7 +106,7 @@ public class NotificationCreator {
         }
     }
 
-    private void supplier(OrganisationId manufacturer, String party, StoredEvent source, NewNotification news) {
+    private void supplier(OrganisationId manufacturer, PartyId party, StoredEvent source, NewNotification news) {
         String name = organisationDirectory.find(manufacturer).orElseThrow().name();
         NewNotification named = new NewNotification(news.kind(), name + " · " + news.argument(), news.link());
         organisationDirectory

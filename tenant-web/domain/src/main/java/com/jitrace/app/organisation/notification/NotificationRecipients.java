@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.notification;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.List;
@@ -20,7 +21,7 @@ public sealed interface NotificationRecipients {
     record InOrganisations(List<OrganisationId> organisations, Set<Role> roles) implements NotificationRecipients {}
 
     /** They get the manufacturer's name before the argument. A party that does not work for this manufacturer gets nothing. */
-    record AtSupplier(String party) implements NotificationRecipients {}
+    record AtSupplier(PartyId party) implements NotificationRecipients {}
 
     static NotificationRecipients person(String accountId) {
         return new Person(accountId);

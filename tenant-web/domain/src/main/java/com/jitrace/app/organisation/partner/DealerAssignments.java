@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.PersonDirectory;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -40,7 +41,7 @@ public class DealerAssignments {
     /** Call it outside transactions. */
     public List<PartnerDirectoryEntry> dealersOf(SignedInUser salesperson) {
         PersonDirectory people = accountService.people(salesperson.organisation());
-        Map<String, PartnerDirectoryEntry> byParty =
+        Map<PartyId, PartnerDirectoryEntry> byParty =
                 databases.inTransaction(salesperson.organisation(), partnerRepository::entries).stream()
                         .collect(Collectors.toMap(PartnerDirectoryEntry::party, entry -> entry));
         Map<String, Boolean> meansThem = new HashMap<>();
@@ -50,7 +51,7 @@ public class DealerAssignments {
                 .toList();
     }
 
-    private static List<String> salespeople(PartnerDirectoryEntry entry, Map<String, PartnerDirectoryEntry> byParty) {
+    private static List<String> salespeople(PartnerDirectoryEntry entry, Map<PartyId, PartnerDirectoryEntry> byParty) {
         List<String> named = entry.details().salespeople();
         PartnerDirectoryEntry above = byParty.get(entry.parent());
         return named.isEmpty() && above != null ? salespeople(above, byParty) : named;

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -16,8 +17,8 @@ public class Partner {
     @SuppressWarnings("NullAway.Init")
     protected Partner() {}
 
-    public String partyId() {
-        return partyId;
+    public PartyId partyId() {
+        return new PartyId(partyId);
     }
 
     public String name() {

@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.partner;
 
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RuleBasedCollator;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,8 +20,8 @@ public final class PartnerDirectory {
     private record Searchable(PartnerDirectoryEntry entry, String text) {}
 
     private final List<PartnerDirectoryEntry> all;
-    private final Map<String, PartnerDirectoryEntry> byParty;
-    private final Map<String, List<PartnerDirectoryEntry>> byParent;
+    private final Map<PartyId, PartnerDirectoryEntry> byParty;
+    private final Map<PartyId, List<PartnerDirectoryEntry>> byParent;
     private final Map<String, List<PartnerDirectoryEntry>> byName;
     private final Map<String, PartnerDirectoryEntry> byNumber = new HashMap<>();
     private final List<Searchable> searchable;
@@ -77,7 +78,7 @@ public final class PartnerDirectory {
         return all;
     }
 
-    public Optional<PartnerDirectoryEntry> find(String party) {
+    public Optional<PartnerDirectoryEntry> find(PartyId party) {
         return Optional.ofNullable(byParty.get(party));
     }
 
@@ -92,7 +93,7 @@ public final class PartnerDirectory {
 
     /** Those whose party, number or whole name this is. */
     public List<PartnerDirectoryEntry> called(String text) {
-        return Stream.of(find(text).stream(), numbered(text).stream(), named(text).stream())
+        return Stream.of(find(new PartyId(text)).stream(), numbered(text).stream(), named(text).stream())
                 .flatMap(some -> some)
                 .distinct()
                 .toList();
@@ -103,8 +104,8 @@ public final class PartnerDirectory {
         if (text.isBlank()) {
             return all.stream();
         }
-        if (byParty.containsKey(text)) {
-            return find(text).stream();
+        if (byParty.containsKey(new PartyId(text))) {
+            return find(new PartyId(text)).stream();
         }
         List<String> words = Stream.of(SpellingNormaliser.plain(text).split("\\s+"))
                 .map(PartnerDirectory::nameKey)
@@ -120,7 +121,7 @@ public final class PartnerDirectory {
     }
 
     /** All below a party, each followed by its own partners; "" stands for the brand. */
-    public List<PartnerDirectoryEntry> below(String party) {
+    public List<PartnerDirectoryEntry> below(PartyId party) {
         List<PartnerDirectoryEntry> found = new ArrayList<>();
         for (PartnerDirectoryEntry entry : byParent.getOrDefault(party, List.of())) {
             found.add(entry);
@@ -129,7 +130,7 @@ public final class PartnerDirectory {
         return found;
     }
 
-    public boolean hasPartnersBelow(String party) {
+    public boolean hasPartnersBelow(PartyId party) {
         return byParent.containsKey(party);
     }
 
@@ -144,7 +145,7 @@ public final class PartnerDirectory {
     }
 
     /** What a partner may know of the directory: those below it, without the brand's details. */
-    public PartnerDirectory partOf(String party) {
+    public PartnerDirectory partOf(PartyId party) {
         return new PartnerDirectory(
                 below(party).stream().map(PartnerDirectoryEntry::withoutDetails).toList());
     }

@@ -1,11 +1,13 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
+
 /**
  * A partner in its brand's directory.
  *
  * @param parent the party of the partner that admitted it; "" when the brand or the operators did
  */
-public record PartnerDirectoryEntry(String party, String name, String parent, PartnerDetails details) {
+public record PartnerDirectoryEntry(PartyId party, String name, PartyId parent, PartnerDetails details) {
     /** As other organisations may see it. */
     public PartnerDirectoryEntry withoutDetails() {
         return new PartnerDirectoryEntry(party, name, parent, PartnerDetails.NONE);

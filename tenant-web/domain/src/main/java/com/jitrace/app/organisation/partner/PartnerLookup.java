@@ -1,6 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -25,8 +25,8 @@ public class PartnerLookup {
      *
      * @param number the brand's own for this partner; "" for other organisations
      */
-    public record Addressee(String party, String name, String number) {
-        public Addressee(String party, String name) {
+    public record Addressee(PartyId party, String name, String number) {
+        public Addressee(PartyId party, String name) {
             this(party, name, "");
         }
 
@@ -66,7 +66,7 @@ public class PartnerLookup {
         return directory(brand).all();
     }
 
-    public boolean isPartner(OrganisationId brand, String party) {
+    public boolean isPartner(OrganisationId brand, PartyId party) {
         return databases.readOnly(brand, () -> repository.has(party));
     }
 
@@ -82,7 +82,7 @@ public class PartnerLookup {
         return databases.inTransaction(
                 brand,
                 () -> partnershipRepository.seen(own.get().id()).stream()
-                        .flatMap(id -> partnershipRepository.findPartner(id).stream())
+                        .flatMap(id -> partnershipRepository.findPartner(id.value()).stream())
                         .map(found -> new Addressee(found.partyId(), found.name()))
                         .sorted(Comparator.comparing(Addressee::name))
                         .toList());
@@ -107,7 +107,7 @@ public class PartnerLookup {
                 .filter(party -> !party.tenant().equals(self))
                 .flatMap(party -> receivers(self, party.tenant()).stream())
                 .distinct()
-                .map(one -> new PartnerDirectoryEntry(one.party(), one.name(), "", PartnerDetails.NONE))
+                .map(one -> new PartnerDirectoryEntry(one.party(), one.name(), PartyId.NONE, PartnerDetails.NONE))
                 .toList());
         return lasting(
                 Stream.concat(own.search(text), others.search(text))
@@ -123,7 +123,7 @@ public class PartnerLookup {
             while (candidates.hasNext() && some.size() < Math.min(STATES_PER_QUERY_MAX, countMax - found.size())) {
                 some.add(candidates.next());
             }
-            Function<String, PartnershipState> states = partnershipService.states(
+            Function<PartyId, PartnershipState> states = partnershipService.states(
                     some.stream().map(Addressee::party).toList());
             some.stream()
                     .filter(one -> states.apply(one.party()) != PartnershipState.ENDED)
@@ -159,9 +159,9 @@ public class PartnerLookup {
     }
 
     /** Whether goods may go from one party to another: within one brand, and between two of its partners only if one sees the other. */
-    public boolean mayShip(Party from, String toParty) {
+    public boolean mayShip(Party from, PartyId toParty) {
         OrganisationId brand = from.tenant();
-        Optional<Party> to = organisationDirectory.partyById(AsciiColumn.searchValue(toParty));
+        Optional<Party> to = organisationDirectory.partyById(toParty);
         // a listed partner has no row among the platform's parties
         boolean ofBrand = to.map(
                         found -> found.tenant().equals(brand) && !organisationDirectory.hasEnded(found.organisation()))
@@ -177,7 +177,7 @@ public class PartnerLookup {
                                         || partnershipRepository.seen(toParty).contains(from.id())));
     }
 
-    public boolean hasEnded(String party) {
+    public boolean hasEnded(PartyId party) {
         return partnershipService.hasEnded(party);
     }
 
@@ -186,7 +186,7 @@ public class PartnerLookup {
     }
 
     /** Whether neither's partnership has ended. */
-    public boolean bothLast(Party from, String toParty) {
+    public boolean bothLast(Party from, PartyId toParty) {
         return partnershipService.lasts(from)
                 && organisationDirectory
                         .partyById(toParty)
@@ -195,7 +195,7 @@ public class PartnerLookup {
     }
 
     /** @param parent the party of the partner that admitted it, or "" */
-    public void add(OrganisationId brand, String partyId, String name, String parent, long now) {
+    public void add(OrganisationId brand, PartyId partyId, String name, PartyId parent, long now) {
         addMissing(brand, List.of(new PartnerDirectoryEntry(partyId, name, parent, PartnerDetails.NONE)), now);
         organisationDirectory.partyById(partyId).ifPresent(partnershipService::begin);
     }

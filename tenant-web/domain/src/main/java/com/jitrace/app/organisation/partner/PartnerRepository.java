@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -15,9 +16,9 @@ public class PartnerRepository {
             directory -> BYTES_PER_ENTRY * directory.all().size(), "partner");
 
     private record Stored(
-            String partyId,
+            PartyId partyId,
             String name,
-            String parent,
+            PartyId parent,
             String number,
             String contact,
             String phone,
@@ -56,7 +57,7 @@ public class PartnerRepository {
     }
 
     /** Without the cache, so also for a partner that another web node has just added. */
-    public boolean has(String party) {
+    public boolean has(PartyId party) {
         return partnershipRepository.name(party).isPresent();
     }
 

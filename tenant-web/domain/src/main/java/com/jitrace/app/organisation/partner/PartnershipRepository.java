@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.PartyScope;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -45,33 +46,33 @@ public class PartnershipRepository {
     }
 
     /** Empty for the brand itself and for strangers. */
-    public Optional<String> name(String party) {
-        return Sql.of("SELECT name FROM partner WHERE party_id = ?", Sql.ascii(party))
+    public Optional<String> name(PartyId party) {
+        return Sql.of("SELECT name FROM partner WHERE party_id = ?", party)
                 .first(session, row -> row.getString("name"));
     }
 
-    public Set<String> calledSilentAmong(Collection<String> parties) {
+    public Set<PartyId> calledSilentAmong(Collection<PartyId> parties) {
         return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE silent AND party_id IN (?)", parties)
-                .texts(session));
+                .ids(session, PartyId::new));
     }
 
-    public void setSilent(String party, boolean silent) {
-        Sql.of("UPDATE partner SET silent = ? WHERE party_id = ?", silent, Sql.ascii(party))
+    public void setSilent(PartyId party, boolean silent) {
+        Sql.of("UPDATE partner SET silent = ? WHERE party_id = ?", silent, party)
                 .execute(session);
     }
 
     /** The parties whose EPCIS events may have the codes of their goods. */
-    public Set<String> codeReaders() {
+    public Set<PartyId> codeReaders() {
         return Set.copyOf(
-                Sql.of("SELECT party_id FROM partner WHERE reads_codes").texts(session));
+                Sql.of("SELECT party_id FROM partner WHERE reads_codes").ids(session, PartyId::new));
     }
 
-    public Set<String> codeReadersAmong(Collection<String> parties) {
+    public Set<String> codeReadersAmong(Collection<PartyId> parties) {
         return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE reads_codes AND party_id IN (?)", parties)
                 .texts(session));
     }
 
-    public void setReadsCodes(Collection<String> parties, boolean reads) {
+    public void setReadsCodes(Collection<PartyId> parties, boolean reads) {
         Sql.of("UPDATE partner SET reads_codes = ? WHERE party_id IN (?)", reads, parties)
                 .execute(session);
     }
@@ -82,22 +83,23 @@ public class PartnershipRepository {
     }
 
     /** The partner's name, if the party is in this directory. */
-    public Optional<String> nameOf(String partyId) {
-        return Optional.ofNullable(session.find(Partner.class, partyId)).map(Partner::name);
+    public Optional<String> nameOf(PartyId partyId) {
+        return Optional.ofNullable(session.find(Partner.class, Sql.ascii(partyId)))
+                .map(Partner::name);
     }
 
     /** The parties that a partner can see as addressees: those that the brand chose, the one above it and those below it. */
-    Set<String> seen(String partyId) {
+    Set<PartyId> seen(PartyId partyId) {
         return Set.copyOf(Sql.of(
                         "SELECT sees_party_id FROM partner_addressee WHERE party_id = ? UNION SELECT party_id FROM partner WHERE parent = ?"
                                 + " UNION SELECT parent FROM partner WHERE party_id = ? AND parent <> ''",
                         partyId,
                         partyId,
                         partyId)
-                .texts(session));
+                .ids(session, PartyId::new));
     }
 
-    boolean storeState(String party, PartnershipState state) {
+    boolean storeState(PartyId party, PartnershipState state) {
         boolean unaccepted = state != PartnershipState.ACTIVE;
         Sql.of(
                         "INSERT INTO partnership (party_id, state, never_accepted) VALUES (?) ON DUPLICATE KEY UPDATE state = ?, never_accepted = never_accepted AND ?",
@@ -114,21 +116,23 @@ public class PartnershipRepository {
                 "", Sql.of("SELECT name FROM partner WHERE party_id = ?", party).texts(session));
     }
 
-    public Optional<String> findId(String addressee, String custodian) {
-        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", addressee.isEmpty() ? custodian : addressee)
+    public Optional<PartyId> findId(PartyId addressee, PartyId custodian) {
+        return Sql.of(
+                        "SELECT party_id FROM partner WHERE party_id = ?",
+                        addressee.isEmpty() ? custodian.value() : addressee.value())
                 .texts(session)
                 .stream()
+                .map(PartyId::new)
                 .findFirst();
     }
 
-    public List<String> matchingIds(String party) {
-        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", Sql.ascii(party))
-                .texts(session);
+    public List<PartyId> matchingIds(PartyId party) {
+        return Sql.of("SELECT party_id FROM partner WHERE party_id = ?", party).ids(session, PartyId::new);
     }
 
-    public void deleteVisiblePartners(String partyId) {
+    public void deleteVisiblePartners(PartyId partyId) {
         session.createMutationQuery("delete from PartnerVisibilityGrant v where v.id.partyId = :party")
-                .setParameter("party", partyId)
+                .setParameter("party", Sql.ascii(partyId))
                 .executeUpdate();
     }
 
@@ -148,23 +152,23 @@ public class PartnershipRepository {
         return Optional.ofNullable(session.find(Partner.class, id));
     }
 
-    List<Map.Entry<String, StoredState>> states(List<String> parties) {
+    List<Map.Entry<PartyId, StoredState>> states(List<PartyId> parties) {
         return Sql.of("SELECT party_id, state, never_accepted FROM partnership WHERE party_id IN (?)", parties)
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 new StoredState(
                                         PartnershipState.valueOf(row.getString("state")),
                                         row.getBoolean("never_accepted"))));
     }
 
-    void markAccepted(String partyId) {
+    void markAccepted(PartyId partyId) {
         Sql.of("UPDATE partnership SET never_accepted = FALSE WHERE party_id = ?", partyId)
                 .execute(session);
     }
 
-    List<String> lockState(String partyId) {
+    List<String> lockState(PartyId partyId) {
         return Sql.of("SELECT state FROM partnership WHERE party_id = ? FOR UPDATE", partyId)
                 .texts(session);
     }

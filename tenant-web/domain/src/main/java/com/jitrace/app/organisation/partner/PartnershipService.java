@@ -1,9 +1,9 @@
 package com.jitrace.app.organisation.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /** Says for which brands an organisation works now. A party alone gives no access, because it stays for the history. Call it outside transactions. */
 @ApplicationScoped
 public class PartnershipService implements PartyScopeFilter {
-    private static final QueryCache.Query<Map<String, PartnershipRepository.StoredState>> STATES =
+    private static final QueryCache.Query<Map<PartyId, PartnershipRepository.StoredState>> STATES =
             new QueryCache.Query<>("partnership");
 
     private final Databases databases;
@@ -55,14 +55,14 @@ public class PartnershipService implements PartyScopeFilter {
 
     @Override
     public List<Party> within(PartyScope scope, List<Party> parties) {
-        List<String> ofOthers = parties.stream()
+        List<PartyId> ofOthers = parties.stream()
                 .filter(party -> !party.tenant().equals(party.organisation()))
                 .map(Party::id)
                 .toList();
         if (ofOthers.isEmpty()) {
             return parties;
         }
-        Map<String, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(ofOthers));
+        Map<PartyId, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(ofOthers));
         return parties.stream()
                 .filter(party -> !ofOthers.contains(party.id())
                         || stored.getOrDefault(party.id(), PartnershipRepository.StoredState.NEW)
@@ -97,7 +97,7 @@ public class PartnershipService implements PartyScopeFilter {
     }
 
     /** The same by the id of its party. */
-    public PartnershipState newestState(String party) {
+    public PartnershipState newestState(PartyId party) {
         return databases
                 .inControlTransaction(() -> stored(List.of(party)))
                 .getOrDefault(party, PartnershipRepository.StoredState.NEW)
@@ -105,18 +105,18 @@ public class PartnershipService implements PartyScopeFilter {
     }
 
     /** For a partner's party, also a listed one. */
-    public boolean hasEnded(String party) {
+    public boolean hasEnded(PartyId party) {
         return states(List.of(party)).apply(party) == PartnershipState.ENDED;
     }
 
     /** Those of many partners' parties, in one query. A listed partner that has never ended reads as offered. */
-    public Function<String, PartnershipState> states(List<String> parties) {
-        Map<String, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(parties));
+    public Function<PartyId, PartnershipState> states(List<PartyId> parties) {
+        Map<PartyId, PartnershipRepository.StoredState> stored = databases.readOnlyControl(() -> stored(parties));
         return party -> stored.getOrDefault(party, PartnershipRepository.StoredState.NEW)
                 .state();
     }
 
-    private Map<String, PartnershipRepository.StoredState> stored(List<String> parties) {
+    private Map<PartyId, PartnershipRepository.StoredState> stored(List<PartyId> parties) {
         return cache.get(
                 STATES,
                 parties,
@@ -134,8 +134,8 @@ public class PartnershipService implements PartyScopeFilter {
     }
 
     /** Makes a new offer, if this is a party of the brand whose partnership has ended. */
-    public void offerAgain(OrganisationId brand, String party) {
-        Optional<Party> found = organisationDirectory.partyById(AsciiColumn.searchValue(party));
+    public void offerAgain(OrganisationId brand, PartyId party) {
+        Optional<Party> found = organisationDirectory.partyById(party);
         found.filter(one -> one.tenant().equals(brand) && !lasts(one))
                 .ifPresent(ended -> change(ended, afterOffer(ended), false));
         if (found.isEmpty() && isInDirectory(brand, party) && hasEnded(party)) {
@@ -144,7 +144,7 @@ public class PartnershipService implements PartyScopeFilter {
         }
     }
 
-    private boolean isInDirectory(OrganisationId brand, String party) {
+    private boolean isInDirectory(OrganisationId brand, PartyId party) {
         return databases.readOnly(brand, () -> partnershipRepository.name(party).isPresent());
     }
 
@@ -188,7 +188,7 @@ public class PartnershipService implements PartyScopeFilter {
     }
 
     /** The same for a listed partner of this brand. It has had no offer to accept, so its history counts if it signs in later. */
-    public void endListed(OrganisationId brand, String party) {
+    public void endListed(OrganisationId brand, PartyId party) {
         if (!hasEnded(party)) {
             databases.inControlTransaction(() -> partnershipRepository.storeState(party, PartnershipState.ACTIVE)
                     && partnershipRepository.storeState(party, PartnershipState.ENDED));
@@ -201,12 +201,12 @@ public class PartnershipService implements PartyScopeFilter {
         publish(party.tenant(), party.id(), state, byPartner);
     }
 
-    private void publish(OrganisationId brand, String party, PartnershipState state, boolean byPartner) {
+    private void publish(OrganisationId brand, PartyId party, PartnershipState state, boolean byPartner) {
         databases.inTransaction(brand, () -> {
             if (state != PartnershipState.ACTIVE) {
                 partnershipRepository.setReadsCodes(List.of(party), false);
             }
-            eventPublisher.publish(new PartnershipChangedEvent(idGenerator.next(), party, state, byPartner));
+            eventPublisher.publish(new PartnershipChangedEvent(idGenerator.next(), party.value(), state, byPartner));
             return true;
         });
     }

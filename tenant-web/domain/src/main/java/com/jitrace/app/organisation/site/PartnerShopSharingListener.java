@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
@@ -49,7 +50,8 @@ class PartnerShopSharingListener implements DomainEventListener {
     public Result handle(OrganisationId organisation, StoredEvent event) {
         if (event.type().equals(PartnershipChangedEvent.TYPE)) {
             organisationDirectory
-                    .partyById(event.as(PartnershipChangedEvent.class).party())
+                    .partyById(
+                            new PartyId(event.as(PartnershipChangedEvent.class).party()))
                     .ifPresent(this::copy);
         } else {
             organisationDirectory.parties(organisation, PartyScope.ACTIVE_OR_FORMER).stream()

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.SpellingNormaliser;
 import java.util.Locale;
 
@@ -14,7 +15,7 @@ import java.util.Locale;
  */
 public record Site(
         String id,
-        String party,
+        PartyId party,
         Kind kind,
         String name,
         String region,
@@ -36,7 +37,7 @@ public record Site(
 
     /** What tells it from the other sites of its organisation. */
     String key() {
-        return String.join(" ", party, region, SpellingNormaliser.plain(city), SpellingNormaliser.plain(name))
+        return String.join(" ", party.value(), region, SpellingNormaliser.plain(city), SpellingNormaliser.plain(name))
                 .toLowerCase(Locale.ROOT);
     }
 
@@ -50,11 +51,11 @@ public record Site(
 
     /** As the partner sees a site that its brand listed. */
     Site seenByItsPartner() {
-        return new Site(id, "", kind, name, region, city, gln, link, closed, false);
+        return new Site(id, PartyId.NONE, kind, name, region, city, gln, link, closed, false);
     }
 
     /** As a brand keeps the own shop of this partner. */
-    Site copiedFor(String partner) {
+    Site copiedFor(PartyId partner) {
         return new Site(id, partner, kind, name, region, city, gln, link, false, false);
     }
 }

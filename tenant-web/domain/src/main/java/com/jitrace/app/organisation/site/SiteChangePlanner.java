@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.site;
 
 import com.jitrace.app.geo.UnresolvedPlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.table.FieldFault;
@@ -134,7 +135,9 @@ final class SiteChangePlanner {
 
     /** "" for an own site. */
     String partnerOf(Site site) {
-        return partners.find(site.party()).map(PartnerDirectoryEntry::name).orElse(site.party());
+        return partners.find(site.party())
+                .map(PartnerDirectoryEntry::name)
+                .orElse(site.party().value());
     }
 
     private Optional<Site> read(int line, SiteForm form) {
@@ -142,8 +145,8 @@ final class SiteChangePlanner {
         Optional<Place> place = places.computeIfAbsent(
                 form.place(), typed -> typed.certain().map(region -> new Place(region, typed.recordedCity())));
         List<PartnerDirectoryEntry> meant = partners.called(form.partner());
-        String party = form.partner().isEmpty()
-                ? ""
+        PartyId party = form.partner().isEmpty()
+                ? PartyId.NONE
                 : meant.size() == 1 ? meant.getFirst().party() : null;
         if (place.isEmpty()) {
             found.add(placeFault(form));

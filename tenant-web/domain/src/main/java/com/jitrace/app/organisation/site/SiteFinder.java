@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
@@ -96,13 +97,13 @@ public class SiteFinder {
     }
 
     /** The partner for which the brand itself lists an open site with this GLN; a partner could give its own shop a rival's. */
-    public Optional<String> partnerAt(OrganisationId brand, String gln) {
+    public Optional<PartyId> partnerAt(OrganisationId brand, String gln) {
         return databases.readOnly(brand, () -> siteRepository.openAndEditable(gln)).stream()
                 .map(Site::party)
                 .findFirst();
     }
 
-    private List<Site> listed(Party party, Function<String, List<Site>> query) {
+    private List<Site> listed(Party party, Function<PartyId, List<Site>> query) {
         return databases.inTransaction(party.tenant(), () -> query.apply(party.id()));
     }
 
@@ -115,7 +116,7 @@ public class SiteFinder {
 
     /** Adds what the brands of these parties list for the organisation, and sorts by name. */
     private List<Site> withListed(
-            List<Site> own, OrganisationId self, Predicate<Party> counts, Function<String, List<Site>> query) {
+            List<Site> own, OrganisationId self, Predicate<Party> counts, Function<PartyId, List<Site>> query) {
         List<Site> all = new ArrayList<>(own);
         for (Party party : partnershipService.lasting(self)) {
             if (!party.tenant().equals(self) && counts.test(party)) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.site;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -83,17 +84,17 @@ public class SiteRepository {
     }
 
     /** Those that the brand itself lists for a partner. */
-    List<Site> listedFor(String party) {
-        return where("party = ? AND copied = 0", party);
+    List<Site> listedFor(PartyId party) {
+        return where("party = ? AND copied = 0", party.value());
     }
 
-    List<Site> openListedFor(String party, String idOrGln) {
-        return where("party = ? AND copied = 0 AND ?", party, isOpen(idOrGln));
+    List<Site> openListedFor(PartyId party, String idOrGln) {
+        return where("party = ? AND copied = 0 AND ?", party.value(), isOpen(idOrGln));
     }
 
     /** Only those that count for the goods of the partner's other brands too. */
-    List<Site> openListedForAnyBrand(String party, String idOrGln) {
-        return where("party = ? AND copied = 0 AND any_brand AND ?", party, isOpen(idOrGln));
+    List<Site> openListedForAnyBrand(PartyId party, String idOrGln) {
+        return where("party = ? AND copied = 0 AND any_brand AND ?", party.value(), isOpen(idOrGln));
     }
 
     private static Sql isOpen(String idOrGln) {
@@ -106,16 +107,16 @@ public class SiteRepository {
         return where("closed = 0 AND copied = 0 AND gln <> ''");
     }
 
-    public List<Site> openWithGlnForAnyBrand(String party) {
-        return where("any_brand AND closed = 0 AND gln <> '' AND party = ?", party);
+    public List<Site> openWithGlnForAnyBrand(PartyId party) {
+        return where("any_brand AND closed = 0 AND gln <> '' AND party = ?", party.value());
     }
 
     /** The copies of a partner's own shops, in its brand's database. */
-    List<Site> copiesOf(String party) {
-        return where("party = ? AND copied = 1", party);
+    List<Site> copiesOf(PartyId party) {
+        return where("party = ? AND copied = 1", party.value());
     }
 
-    void deleteCopiesOf(String party) {
+    void deleteCopiesOf(PartyId party) {
         Sql.of("DELETE FROM site WHERE party = ? AND copied = 1", party).execute(session);
     }
 
@@ -125,9 +126,9 @@ public class SiteRepository {
     }
 
     /** The number of open sites of each partner. */
-    public Map<String, Long> countsByPartner(Sql condition) {
+    public Map<PartyId, Long> countsByPartner(Sql condition) {
         return Sql.of("SELECT party, COUNT(*) FROM site WHERE closed = 0 AND ? GROUP BY party", condition)
-                .sums(session);
+                .sumsBy(session, PartyId::new);
     }
 
     /** The id of each person's site, by the id of the account. */

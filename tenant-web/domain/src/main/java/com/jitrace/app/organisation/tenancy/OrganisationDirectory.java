@@ -3,6 +3,7 @@ package com.jitrace.app.organisation.tenancy;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.ConfusableNames;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -43,7 +44,7 @@ public class OrganisationDirectory {
     private final Cache<Acting, Party> knownParties =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
-    private final Cache<String, Party> partiesById =
+    private final Cache<PartyId, Party> partiesById =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
     private final OrganisationRepository organisationRepository;
     private final Session session;
@@ -126,7 +127,7 @@ public class OrganisationDirectory {
     }
 
     /** Admits a brand for which {@link #prepare} was called, or that was a partner, with its own party; repeatable. */
-    public void admit(OrganisationId id, NewBrand who, String partyId) {
+    public void admit(OrganisationId id, NewBrand who, PartyId partyId) {
         databases.inControlTransaction(() -> {
             Organisation before = session.find(Organisation.class, id.value());
             selectNamed(who.name())
@@ -151,7 +152,7 @@ public class OrganisationDirectory {
     }
 
     /** The party with this id; creates it if it does not exist. */
-    public Party party(OrganisationId organisation, OrganisationId tenant, String kind, String partyId) {
+    public Party party(OrganisationId organisation, OrganisationId tenant, String kind, PartyId partyId) {
         return databases.inControlTransaction(() -> selectParty(organisation, tenant)
                 .orElseGet(() -> {
                     organisationRepository.chargeTo(organisation, tenant);
@@ -176,7 +177,11 @@ public class OrganisationDirectory {
 
     /** The party as which an organisation acts for a brand; the first call creates it with a random id. */
     public Party party(OrganisationId organisation, OrganisationId tenant, String kind) {
-        return party(organisation, tenant, kind, OrganisationId.random(random).value());
+        return party(
+                organisation,
+                tenant,
+                kind,
+                new PartyId(OrganisationId.random(random).value()));
     }
 
     /** Whose share of threads and storage the organisation uses: its own, unless it is a partner. Empty until a brand has asked for that partner. */
@@ -207,7 +212,7 @@ public class OrganisationDirectory {
     }
 
     /** The brand's own party; throws when the operators have not admitted the brand. */
-    public String brandParty(OrganisationId brand) {
+    public PartyId brandParty(OrganisationId brand) {
         return ownParty(brand)
                 .orElseThrow(() -> new IllegalStateException("the operator has not admitted this brand yet"))
                 .id();
@@ -227,7 +232,7 @@ public class OrganisationDirectory {
     }
 
     /** The ids under which records name this organisation. They lead to no brand. */
-    public List<String> partyIds(OrganisationId organisation) {
+    public List<PartyId> partyIds(OrganisationId organisation) {
         return parties(organisation, PartyScope.NOT_DECLINED).stream()
                 .map(Party::id)
                 .toList();
@@ -240,9 +245,10 @@ public class OrganisationDirectory {
                 .list());
     }
 
-    public Optional<Party> partyById(String id) {
+    public Optional<Party> partyById(PartyId id) {
         Optional<Party> found = Optional.ofNullable(partiesById.getIfPresent(id))
-                .or(() -> databases.readOnlyControl(() -> Optional.ofNullable(session.find(Party.class, id))));
+                .or(() ->
+                        databases.readOnlyControl(() -> Optional.ofNullable(session.find(Party.class, Sql.ascii(id)))));
         found.ifPresent(party -> partiesById.put(id, party));
         return found;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.hibernate.Session;
 /** Reads and writes organisations within a transaction on the control database. */
 @Dependent
 public class OrganisationRepository {
-    private record PartyOwner(String id, String organisationId) {}
+    private record PartyOwner(PartyId id, String organisationId) {}
 
     private final Session session;
 
@@ -44,7 +45,7 @@ public class OrganisationRepository {
     }
 
     /** The organisation of each party that this one acts as, or that acts for it. */
-    public Map<String, String> organisationsByParty(OrganisationId id) {
+    public Map<PartyId, String> organisationsByParty(OrganisationId id) {
         return Sql.of("SELECT id, organisation_id FROM party WHERE ? IN (organisation_id, tenant_id)", id.value())
                 .list(session, PartyOwner.class)
                 .stream()

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -18,16 +19,16 @@ public class Party {
     @SuppressWarnings("NullAway.Init")
     protected Party() {}
 
-    Party(String id, OrganisationId organisation, OrganisationId tenant, String kind) {
-        this.id = id;
+    Party(PartyId id, OrganisationId organisation, OrganisationId tenant, String kind) {
+        this.id = id.value();
         this.organisationId = organisation.value();
         this.tenantId = tenant.value();
         this.kind = kind;
     }
 
     /** Party id on the chain: 32 hex digits, random. */
-    public String id() {
-        return id;
+    public PartyId id() {
+        return new PartyId(id);
     }
 
     public OrganisationId organisation() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.organisation.tenancy;
 
+import com.jitrace.app.identifier.Identifier;
 import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -128,6 +130,11 @@ public final class Sql {
         return AsciiColumn.searchValue(typed);
     }
 
+    /** The same for an id that Hibernate binds. Statements of this class need no such call. */
+    public static String ascii(Identifier id) {
+        return AsciiColumn.searchValue(id.value());
+    }
+
     /** Its text and values, as the arguments of a cached query. */
     public List<?> asKey() {
         return List.of(text, values);
@@ -153,7 +160,7 @@ public final class Sql {
 
     /**
      * Each row as a record. A component takes the column of its name, so {@code createdAt} reads {@code created_at}; other columns are ignored.
-     * Components are texts, numbers, booleans, bytes, enums or an {@link OrganisationId}, and an {@link Optional} of one where NULL can occur.
+     * Components are texts, numbers, booleans, bytes, enums or ids, and an {@link Optional} of one where NULL can occur.
      */
     public <R extends Record> List<R> list(Session session, Class<R> type) {
         return list(session, new SqlRowToRecordMapper<>(type));
@@ -191,6 +198,11 @@ public final class Sql {
         return list(session, row -> row.getString(1));
     }
 
+    /** The first column of each row as an id: {@code ids(session, PartyId::new)}. */
+    public <T extends Identifier> List<T> ids(Session session, Function<String, T> type) {
+        return list(session, row -> type.apply(row.getString(1)));
+    }
+
     /** The only value of the only row; 0 for NULL. */
     public long number(Session session) {
         return list(session, row -> row.getLong(1)).getFirst();
@@ -198,7 +210,12 @@ public final class Sql {
 
     /** The second column by the first one. */
     public Map<String, Long> sums(Session session) {
-        return list(session, row -> Map.entry(row.getString(1), row.getLong(2))).stream()
+        return sumsBy(session, key -> key);
+    }
+
+    /** The second column by the id in the first one: {@code sumsBy(session, PartyId::new)}. */
+    public <K> Map<K, Long> sumsBy(Session session, Function<String, K> key) {
+        return list(session, row -> Map.entry(key.apply(row.getString(1)), row.getLong(2))).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
     }
 
@@ -264,6 +281,7 @@ public final class Sql {
             // setObject looks up the type of each value, which takes longer than the rest of a large insert
             switch (values.get(i)) {
                 case String string -> statement.setString(i + 1, string);
+                case Identifier id -> statement.setString(i + 1, ascii(id));
                 case Integer number -> statement.setInt(i + 1, number);
                 case Long number -> statement.setLong(i + 1, number);
                 case Boolean flag -> statement.setBoolean(i + 1, flag);

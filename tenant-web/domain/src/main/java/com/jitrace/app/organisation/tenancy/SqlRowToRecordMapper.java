@@ -1,5 +1,8 @@
 package com.jitrace.app.organisation.tenancy;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -10,7 +13,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of one result as records, by the names of their components. */
@@ -21,6 +26,16 @@ final class SqlRowToRecordMapper<R extends Record> implements Sql.RowReader<R> {
             return shapeOf(type);
         }
     };
+
+    private static final Map<Type, Function<String, ?>> IDS = Map.of(
+            OrganisationId.class,
+            OrganisationId::new,
+            PartyId.class,
+            PartyId::new,
+            ProductId.class,
+            ProductId::new,
+            BatchRef.class,
+            BatchRef::new);
 
     private record Shape(Constructor<?> constructor, List<Component> components) {}
 
@@ -96,8 +111,9 @@ final class SqlRowToRecordMapper<R extends Record> implements Sql.RowReader<R> {
     }
 
     private Object parse(Component component, String text) {
-        if (component.type().equals(OrganisationId.class)) {
-            return new OrganisationId(text);
+        Function<String, ?> id = IDS.get(component.type());
+        if (id != null) {
+            return id.apply(text);
         }
         if (component.type() instanceof Class<?> constants && constants.isEnum()) {
             return Arrays.stream(constants.getEnumConstants())

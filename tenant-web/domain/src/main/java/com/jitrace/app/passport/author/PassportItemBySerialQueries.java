@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.author;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -9,7 +10,7 @@ import org.hibernate.Session;
 /** Finds items by the serials that their parts or passports name. */
 @Dependent
 class PassportItemBySerialQueries {
-    record NumberedItem(String serial, String ref, int itemIndex) {}
+    record NumberedItem(String serial, BatchRef ref, int itemIndex) {}
 
     private final Session session;
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.author;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
@@ -38,7 +39,7 @@ class PassportPermitListener implements DomainEventListener {
         return changed.state() != PartnershipState.ENDED
                 ? Result.DONE
                 : databases.inTransaction(brand, () -> {
-                    passportPermitRepository.deleteOfParty(changed.party());
+                    passportPermitRepository.deleteOfParty(new PartyId(changed.party()));
                     return Result.DONE;
                 });
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.author;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.RestoredLinkOwner;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -28,7 +29,7 @@ public class PassportPermitRepository implements RestoredLinkOwner {
                 .list(
                         session,
                         row -> new PassportWritePermit(
-                                row.getString("party"),
+                                new PartyId(row.getString("party")),
                                 row.getString("pack"),
                                 List.of(row.getString("field_ids").split(" ", -1)),
                                 row.getBoolean("models_and_lots")));
@@ -38,11 +39,11 @@ public class PassportPermitRepository implements RestoredLinkOwner {
         Sql.of("DELETE FROM passport_permit WHERE ?", condition).execute(session);
     }
 
-    void deleteOfParty(String party) {
+    void deleteOfParty(PartyId party) {
         delete(Sql.of("party = ?", party));
     }
 
-    List<PassportWritePermit> ofParty(String partyId) {
+    List<PassportWritePermit> ofParty(PartyId partyId) {
         return where(Sql.of("party = ?", partyId));
     }
 

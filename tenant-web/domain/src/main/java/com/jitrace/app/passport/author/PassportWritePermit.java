@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.author;
 
+import com.jitrace.app.identifier.PartyId;
 import java.util.List;
 
 /**
@@ -7,4 +8,4 @@ import java.util.List;
  *
  * @param modelsAndLots whether also for those, and not only for single items
  */
-public record PassportWritePermit(String party, String pack, List<String> fields, boolean modelsAndLots) {}
+public record PassportWritePermit(PartyId party, String pack, List<String> fields, boolean modelsAndLots) {}

@@ -1,6 +1,7 @@
 package com.jitrace.app.passport.author;
 
 import com.jitrace.app.extension.PackPassportDefinitionCache;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -86,7 +87,8 @@ public class WritablePassportBrandFinder {
         if (brand.equals(who.organisation())) {
             return who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER)
                     ? Optional.of(new PassportAuthor(
-                            new PassportVersionCommitter.Publisher(brand, party.id(), who.organisationName(), ""),
+                            new PassportVersionCommitter.Publisher(
+                                    brand, party.id(), who.organisationName(), PartyId.NONE),
                             packPassportDefinitionCache.ofBrand(brand),
                             Optional.empty(),
                             List.of()))

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.passport.subject.ProductIdentifier;
 import com.jitrace.app.supply.assembly.PublicPartQueries;
@@ -54,7 +55,7 @@ public class PartPassportFinder {
                         item.brand(),
                         () -> publicPartQueries.withCodes(item.productId(), item.ref(), item.index(), PARTS_MAX))
                 .forEach(name -> itemCodeAccessService
-                        .item(item.brand(), name.batch(), name.index())
+                        .item(item.brand(), new BatchRef(name.batch()), name.index())
                         .ifPresent(part -> pageOf(part)
                                 .ifPresent(page -> pages.merge(
                                         productCatalogue

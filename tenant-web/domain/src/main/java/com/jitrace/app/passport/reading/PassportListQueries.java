@@ -27,7 +27,9 @@ class PassportListQueries {
     }
 
     Map<String, String> attributes(PassportSubject subject) {
-        return session.find(Product.class, subject.productId()).sheet().attributes();
+        return session.find(Product.class, Sql.ascii(subject.productId()))
+                .sheet()
+                .attributes();
     }
 
     ListRows<PassportListService.PassportRow> page(ListQuery query) {

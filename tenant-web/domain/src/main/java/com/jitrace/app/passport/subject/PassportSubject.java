@@ -1,5 +1,7 @@
 package com.jitrace.app.passport.subject;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +15,7 @@ import java.util.Locale;
 public record PassportSubject(
         OrganisationId brand, String productName, ProductIdentifier identifier, List<String> keys) {
     /** The keys of a batch's items sort by their index. */
-    public static String itemKey(String ref, int index) {
+    public static String itemKey(BatchRef ref, int index) {
         return String.format(Locale.ROOT, "%s/%08d", ref, index);
     }
 
@@ -21,12 +23,12 @@ public record PassportSubject(
         return Integer.parseInt(itemKey.substring(itemKey.indexOf('/') + 1));
     }
 
-    public static String refOf(String itemKey) {
-        return itemKey.substring(0, itemKey.indexOf('/'));
+    public static BatchRef refOf(String itemKey) {
+        return new BatchRef(itemKey.substring(0, itemKey.indexOf('/')));
     }
 
-    public String productId() {
-        return keys.getFirst();
+    public ProductId productId() {
+        return new ProductId(keys.getFirst());
     }
 
     public String key() {
@@ -47,7 +49,7 @@ public record PassportSubject(
                 brand,
                 productName,
                 new ProductIdentifier(identifier.gtin(), label, identifier.code()),
-                List.of(productId(), lot, key()));
+                List.of(productId().value(), lot, key()));
     }
 
     /** The same item, with a serial in place of its code. */

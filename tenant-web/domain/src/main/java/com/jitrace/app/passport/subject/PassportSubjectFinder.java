@@ -206,7 +206,7 @@ public class PassportSubjectFinder {
 
     private Optional<PassportSubject> lot(PassportSubject model, String label) {
         return lotRepository.labelled(label).stream()
-                .filter(lot -> lot.productId().equals(model.key()))
+                .filter(lot -> lot.productId().value().equals(model.key()))
                 .min(Comparator.comparing(lot -> !lot.label().equals(label)))
                 .map(lot -> new PassportSubject(
                         model.brand(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.version;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.passport.subject.PassportSubject;
 import java.util.Collections;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ public record Passport(PassportSubject subject, PassportAudience audience, List<
         return newest().header().text("name");
     }
 
-    public String brandParty() {
-        return newest().header().text("brand");
+    public PartyId brandParty() {
+        return new PartyId(newest().header().text("brand"));
     }
 }

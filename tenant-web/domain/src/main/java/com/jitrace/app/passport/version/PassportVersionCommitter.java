@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.version;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.passport.subject.PassportGranularity;
@@ -48,7 +49,7 @@ public class PassportVersionCommitter {
      *
      * @param partner the party that wrote them, or "" for the brand itself
      */
-    public record Publisher(OrganisationId brand, String party, String name, String partner) {}
+    public record Publisher(OrganisationId brand, PartyId party, String name, PartyId partner) {}
 
     private record StoredSchema(String hash, Map<String, Access> groups) {}
 
@@ -88,7 +89,7 @@ public class PassportVersionCommitter {
                     CanonicalJson common = CanonicalJson.EMPTY
                             .with("t", "passport")
                             .with("at", at)
-                            .with("brand", by.party())
+                            .with("brand", by.party().value())
                             .with("name", by.name());
                     List<Sealed> committed = some.stream()
                             .map(version -> seal(
@@ -99,7 +100,7 @@ public class PassportVersionCommitter {
                     anchors.put(
                             new LotStatement(
                                     unitOfWork.newId(),
-                                    product,
+                                    product.value(),
                                     Optional.of(MerkleLogTree.rootOfHashes(committed.stream()
                                                     .map(Sealed::leaf)
                                                     .toList())
@@ -141,7 +142,7 @@ public class PassportVersionCommitter {
                 openings);
     }
 
-    private void insert(LotStatement anchor, List<Sealed> committed, long submission, String partner) {
+    private void insert(LotStatement anchor, List<Sealed> committed, long submission, PartyId partner) {
         List<Hash> leaves = committed.stream().map(Sealed::leaf).toList();
         List<List<Hash>> paths =
                 leaves.stream().<List<Hash>>map(leaf -> new ArrayList<>()).toList();
@@ -164,7 +165,7 @@ public class PassportVersionCommitter {
                     Hash.joined(paths.get(index)),
                     submission,
                     one.version().serial(),
-                    partner));
+                    partner.value()));
         }
         passportVersionRepository.insertAll(rows);
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.passport.version;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.passport.subject.PassportGranularity;
@@ -84,7 +86,7 @@ public class PassportVersionRepository {
     }
 
     /** By index, the newest final public values of those items in first…last that have any of their own. */
-    Map<Integer, Map<String, String>> ofItems(String pack, String ref, int first, int last) {
+    Map<Integer, Map<String, String>> ofItems(String pack, BatchRef ref, int first, int last) {
         if (!cache.get(ANY, List.of(ref), () -> exists(Sql.of("v.subject LIKE ?", ref + "/%")))) {
             return Map.of();
         }
@@ -117,7 +119,7 @@ public class PassportVersionRepository {
     }
 
     /** Whether the product has a final version of one of these granularities; cached. */
-    public boolean hasAny(String productId, PassportGranularity... wanted) {
+    public boolean hasAny(ProductId productId, PassportGranularity... wanted) {
         List<String> names = Stream.of(wanted).map(PassportGranularity::name).toList();
         return cache.get(
                 ANY,
@@ -126,7 +128,7 @@ public class PassportVersionRepository {
     }
 
     /** The pack of the product's passports, if it has any. */
-    public Optional<String> packOf(String productId) {
+    public Optional<String> packOf(ProductId productId) {
         return Sql.of(
                         "SELECT v.pack FROM passport_version v WHERE v.product_id = ? AND ? LIMIT 1",
                         productId,
@@ -198,7 +200,7 @@ public class PassportVersionRepository {
         return CanonicalJson.parse(column.getBytes(StandardCharsets.UTF_8));
     }
 
-    long lastWrittenAt(String product) {
+    long lastWrittenAt(ProductId product) {
         return Sql.of("SELECT MAX(written_at) FROM passport_version WHERE product_id = ?", product)
                 .number(session);
     }

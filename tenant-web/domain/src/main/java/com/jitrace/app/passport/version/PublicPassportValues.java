@@ -2,6 +2,8 @@ package com.jitrace.app.passport.version;
 
 import com.jitrace.app.extension.PackPassportDefinitionCache;
 import com.jitrace.app.extension.PassportValues;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,11 +34,12 @@ class PublicPassportValues implements PassportValues {
     }
 
     @Override
-    public Map<String, String> common(String pack, String productId, Optional<String> lotId) {
+    public Map<String, String> common(String pack, ProductId productId, Optional<String> lotId) {
         if (packPassportDefinitionCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }
-        List<String> keys = Stream.concat(Stream.of(productId), lotId.stream()).toList();
+        List<String> keys =
+                Stream.concat(Stream.of(productId.value()), lotId.stream()).toList();
         return cache.get(
                 COMMON,
                 List.of(pack, keys),
@@ -45,7 +48,7 @@ class PublicPassportValues implements PassportValues {
     }
 
     @Override
-    public Map<Integer, Map<String, String>> individual(String pack, String ref, int first, int last) {
+    public Map<Integer, Map<String, String>> individual(String pack, BatchRef ref, int first, int last) {
         if (packPassportDefinitionCache.ofPack(pack).isEmpty()) {
             return Map.of();
         }

@@ -1,6 +1,7 @@
 package com.jitrace.app.passport.writing;
 
 import com.jitrace.app.extension.DeclaredPassport;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -126,7 +127,7 @@ public class PassportImporter implements Importer {
         WritablePassportBrandFinder.FoundSubjects found = writablePassportBrandFinder.find(names);
         PassportService.WriteTarget target = new PassportService.WriteTarget(found.author(), declared);
         List<SubjectRow> rows = locate(all, names, found, check);
-        List<String> products =
+        List<ProductId> products =
                 rows.stream().map(one -> one.subject().productId()).distinct().toList();
         databases
                 .inTransaction(target.author().brand(), () -> passportService.otherPacks(declared, products))

@@ -1,5 +1,6 @@
 package com.jitrace.app.passport.writing;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -18,13 +19,13 @@ class PassportLockQueries {
     }
 
     /** Before anything is read, so that each version builds on the one before. */
-    List<String> lockProducts(List<PassportService.Located> located) {
+    List<ProductId> lockProducts(List<PassportService.Located> located) {
         return Sql.of(
                         "SELECT id FROM product WHERE id IN (?) ORDER BY id FOR UPDATE",
                         located.stream()
                                 .map(one -> one.subject().productId())
                                 .distinct()
                                 .toList())
-                .texts(session);
+                .ids(session, ProductId::new);
     }
 }

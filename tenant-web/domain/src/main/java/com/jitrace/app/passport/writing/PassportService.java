@@ -1,6 +1,7 @@
 package com.jitrace.app.passport.writing;
 
 import com.jitrace.app.extension.DeclaredPassport;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -243,7 +244,7 @@ public class PassportService {
         return plan;
     }
 
-    List<FieldFault> otherPacks(DeclaredPassport declared, List<String> products) {
+    List<FieldFault> otherPacks(DeclaredPassport declared, List<ProductId> products) {
         return products.stream()
                 .flatMap(product -> passportVersionRepository.packOf(product).stream())
                 .filter(pack -> !pack.equals(declared.pack().id()))

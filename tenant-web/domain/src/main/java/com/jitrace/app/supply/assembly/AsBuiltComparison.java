@@ -2,6 +2,7 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
@@ -60,8 +61,8 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
             refusals.add(new MovementRefusal("", "assembly.no-bill"));
             return new AsBuiltComparison(List.of(), refusals);
         }
-        Map<String, Long> added = new HashMap<>();
-        Map<String, BillOfMaterialView.Line> designed = new HashMap<>();
+        Map<ProductId, Long> added = new HashMap<>();
+        Map<ProductId, BillOfMaterialView.Line> designed = new HashMap<>();
         bill.lines().forEach(line -> designed.put(line.part(), line));
         for (AssemblyItemAndPartsState.Piece part : bench.parts()) {
             Optional<String> fault = fault(bench, part)
@@ -93,8 +94,8 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
         if (whole) {
             lines.stream()
                     .filter(line -> line.missing() > 0 && !hasTooMuch(bench, line))
-                    .forEach(line ->
-                            refusals.add(new MovementRefusal(line.designed().part(), "assembly.missing")));
+                    .forEach(line -> refusals.add(
+                            new MovementRefusal(line.designed().part().value(), "assembly.missing")));
         }
         if (bench.parts().isEmpty() && bench.counted().isEmpty()) {
             refusals.add(new MovementRefusal("", "assembly.no-parts"));
@@ -135,7 +136,7 @@ public record AsBuiltComparison(List<Line> lines, List<MovementRefusal> refusals
     }
 
     private static long room(
-            BillOfMaterialView bill, AssemblyItemAndPartsState bench, Map<String, Long> added, String product) {
+            BillOfMaterialView bill, AssemblyItemAndPartsState bench, Map<ProductId, Long> added, ProductId product) {
         long wanted = bill.lines().stream()
                 .filter(line -> line.part().equals(product))
                 .mapToLong(BillOfMaterialView.Line::most)

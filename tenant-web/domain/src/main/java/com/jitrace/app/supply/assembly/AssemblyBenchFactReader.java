@@ -8,6 +8,9 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -92,13 +95,15 @@ class AssemblyBenchFactReader {
         Map<ItemReference, NamedPart> onBench = new LinkedHashMap<>();
         codes.stream()
                 .flatMap(code -> Stream.ofNullable(located.get(code)))
-                .forEach(part -> onBench.put(new ItemReference(part.ref(), part.index()), withLabel(part)));
+                .forEach(part -> onBench.put(new ItemReference(part.ref().value(), part.index()), withLabel(part)));
         picked.forEach(part -> onBench.putIfAbsent(
                 part,
                 new NamedPart(
-                        part.toString(), codeLookup.findBatch(part.batch()).orElseThrow(), part.index())));
+                        part.toString(),
+                        codeLookup.findBatch(new BatchRef(part.batch())).orElseThrow(),
+                        part.index())));
         Optional<NamedPart> built = named.map(located::get).map(this::withLabel);
-        Set<String> own = Set.copyOf(uncodedStockReader.ownParties(self));
+        Set<PartyId> own = Set.copyOf(uncodedStockReader.ownParties(self));
         AssemblyItemAndPartsState bench = databases.inTransaction(
                 self,
                 () -> new AssemblyItemAndPartsState(
@@ -113,13 +118,13 @@ class AssemblyBenchFactReader {
     }
 
     /** Pieces inside an item: serialised ones by their batch, counted ones by their product. */
-    private record Inside(Map<String, Long> byRef, Map<String, Long> byProduct) {}
+    private record Inside(Map<BatchRef, Long> byRef, Map<ProductId, Long> byProduct) {}
 
     /** Pieces that are in an item already, by product, as far as this organisation may see them. */
-    private Map<String, Long> inside(OrganisationId self, AssemblyItemAndPartsState.Piece item) {
+    private Map<ProductId, Long> inside(OrganisationId self, AssemblyItemAndPartsState.Piece item) {
         Inside known = databases.inTransaction(self, () -> {
-            Map<String, Long> byRef = new TreeMap<>();
-            Map<String, Long> byProduct = new TreeMap<>();
+            Map<BatchRef, Long> byRef = new TreeMap<>();
+            Map<ProductId, Long> byProduct = new TreeMap<>();
 
             partQueries.partsOf(item.ref(), item.index(), INSIDE_ROWS_MAX).stream()
                     .filter(InstalledPartRange::inside)
@@ -130,7 +135,7 @@ class AssemblyBenchFactReader {
                             partQueries.lot(lot).ifPresent(one -> byProduct.merge(one.productId(), pieces, Long::sum)));
             return new Inside(byRef, byProduct);
         });
-        Map<String, Long> inside = new TreeMap<>(known.byProduct());
+        Map<ProductId, Long> inside = new TreeMap<>(known.byProduct());
         // the product of a batch is in the database of its brand, which needs a transaction of its own
         known.byRef()
                 .forEach((ref, pieces) -> codeLookup
@@ -145,7 +150,7 @@ class AssemblyBenchFactReader {
         return new NamedPart(codeLookup.label(item.code()), item.batch(), item.index());
     }
 
-    private AssemblyItemAndPartsState.Piece piece(Set<String> own, NamedPart part) {
+    private AssemblyItemAndPartsState.Piece piece(Set<PartyId> own, NamedPart part) {
         IssuedBatch batch = part.batch();
         ItemState state = readModelQueries.state(batch.ref(), part.index());
         boolean held = own.contains(state.custodian()) && state.addressee().isEmpty();

@@ -13,6 +13,7 @@ import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.ResolvedSelection;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -83,12 +84,12 @@ class AssemblyMovementRecorder {
         SelectionBrandShare share = new SelectionBrandShare(
                 party,
                 own,
-                EventGoods.items(item.ref(), IndexRanges.of(item.index(), item.index())),
+                EventGoods.items(item.ref().value(), IndexRanges.of(item.index(), item.index())),
                 Set.of(item.productId()),
                 1);
         List<SelectionBrandShare> shares = new ArrayList<>(List.of(share));
         if (!work.parts().isEmpty()) {
-            Set<String> products = work.parts().stream()
+            Set<ProductId> products = work.parts().stream()
                     .map(AssemblyItemAndPartsState.Piece::productId)
                     .collect(Collectors.toSet());
             shares.add(new SelectionBrandShare(
@@ -148,7 +149,7 @@ class AssemblyMovementRecorder {
     /** @param lot its id on the chain */
     RecordingResult count(Party party, String lot, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedInUser who = unitOfWork.user();
-        Set<String> product = unitOfWork.inTransaction(() ->
+        Set<ProductId> product = unitOfWork.inTransaction(() ->
                 partQueries.lot(lot).map(found -> Set.of(found.productId())).orElse(Set.of()));
         return record(
                 AuthorisableAct.STOCK,
@@ -158,7 +159,7 @@ class AssemblyMovementRecorder {
     }
 
     RecordingResult countLabelled(
-            Party party, String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+            Party party, ProductId product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         SignedInUser who = unitOfWork.user();
         SelectionBrandShare pieces = pieces(party, Set.of(product), flow);
         return record(
@@ -168,7 +169,7 @@ class AssemblyMovementRecorder {
                 () -> recorder.countLabelled(who, where, pieces, label, flow));
     }
 
-    private static SelectionBrandShare pieces(Party party, Set<String> products, AssemblyRecorder.Flow flow) {
+    private static SelectionBrandShare pieces(Party party, Set<ProductId> products, AssemblyRecorder.Flow flow) {
         int count = (int) Math.min(flow.quantity(), Integer.MAX_VALUE);
         return new SelectionBrandShare(party, party.tenant().equals(party.organisation()), NO_CODES, products, count);
     }

@@ -9,6 +9,9 @@ import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -120,12 +123,12 @@ public class AssemblyService {
                         .anyMatch(text -> UnitLabelRepository.numberIn(text).isPresent())
                 ? unitOfWork.inTransaction(() -> lotPiecePicker.withBoxesAsLots(typed))
                 : typed;
-        Map<String, Long> needed = scanned.counted().isEmpty() ? Map.of() : neededByLot(scanned);
+        Map<ProductId, Long> needed = scanned.counted().isEmpty() ? Map.of() : neededByLot(scanned);
         return picked(scanned, own -> lotPiecePicker.fromStock(own, scanned, needed));
     }
 
     /** For each line of the bill that is traced by lot, the pieces that are neither in the item nor scanned singly. */
-    private Map<String, Long> neededByLot(Scanned scanned) {
+    private Map<ProductId, Long> neededByLot(Scanned scanned) {
         AssemblyItemAndPartsState bench = assemblyBenchFactReader.look(scanned.item(), scanned.parts(), List.of());
         return bench.item().stream()
                 .flatMap(item -> bill(item).lines().stream())
@@ -140,7 +143,7 @@ public class AssemblyService {
     }
 
     /** The part numbers of which only coded pieces lie on the bench. Scanning them tells more than their lot's number would. */
-    private static Set<String> withCodes(AssemblyItemAndPartsState bench, BillOfMaterialView bill) {
+    private static Set<ProductId> withCodes(AssemblyItemAndPartsState bench, BillOfMaterialView bill) {
         return bill.lines().stream()
                 .filter(line -> line.unit() == MaterialMeasureUnit.PIECE)
                 .map(BillOfMaterialView.Line::part)
@@ -151,11 +154,11 @@ public class AssemblyService {
                 .collect(Collectors.toSet());
     }
 
-    private LotPiecePicker.Picked picked(Scanned scanned, Function<Set<String>, LotPiecePicker.Picked> pick) {
+    private LotPiecePicker.Picked picked(Scanned scanned, Function<Set<PartyId>, LotPiecePicker.Picked> pick) {
         if (scanned.counted().isEmpty()) {
             return new LotPiecePicker.Picked(scanned, List.of(), Set.of(), List.of());
         }
-        Set<String> own = lotPiecePicker.ownParties(unitOfWork.user().organisation());
+        Set<PartyId> own = lotPiecePicker.ownParties(unitOfWork.user().organisation());
         return unitOfWork.inTransaction(() -> pick.apply(own));
     }
 
@@ -177,7 +180,7 @@ public class AssemblyService {
                     List<MovementRefusal> byCode = bill.lines().stream()
                             .filter(line -> line.tracing() == TracingMode.PIECE
                                     && picked.products().contains(line.part()))
-                            .map(line -> new MovementRefusal(line.part(), "assembly.not-counted"))
+                            .map(line -> new MovementRefusal(line.part().value(), "assembly.not-counted"))
                             .toList();
                     AsBuiltComparison built = withHistory(
                                     AsBuiltComparison.of(
@@ -230,7 +233,9 @@ public class AssemblyService {
                             .isEmpty())
                     .forEach(part -> held.add(new MovementRefusal(part.code(), "assembly.on-hold")));
             bench.counted().stream()
-                    .filter(some -> !partHoldRepository.on(some.lot(), "", 0, 0).isEmpty())
+                    .filter(some -> !partHoldRepository
+                            .on(some.lot(), BatchRef.NONE, 0, 0)
+                            .isEmpty())
                     .forEach(some -> held.add(new MovementRefusal(some.lot(), "assembly.on-hold")));
             return held;
         });
@@ -357,7 +362,8 @@ public class AssemblyService {
 
     /** Records counted pieces of a lot of an own product, named by its printed label: they come into stock, go out, or are handed over. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public RecordingResult count(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+    public RecordingResult count(
+            ProductId product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         return uncodedStockValidator.ofOwnLot(product, label, flow, where);
     }
 

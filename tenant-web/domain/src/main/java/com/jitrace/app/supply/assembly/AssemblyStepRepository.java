@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -37,7 +38,7 @@ class AssemblyStepRepository {
                 .execute(session);
     }
 
-    List<AssemblyBenchStep> ofItem(String ref, int index) {
+    List<AssemblyBenchStep> ofItem(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT step, words, by_name, done_at FROM bench_step WHERE ref = ? AND item_index = ? ORDER BY id",
                         ref,
@@ -51,7 +52,7 @@ class AssemblyStepRepository {
                                 row.getLong("done_at")));
     }
 
-    List<Made> madeItems(String ref, int first, int last) {
+    List<Made> madeItems(BatchRef ref, int first, int last) {
         return Sql.of(MADE, ref, first, last)
                 .list(session, row -> new Made(row.getInt("item_index"), row.getBoolean("checked")));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.assembly;
 
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -19,9 +20,9 @@ public class BillOfMaterial {
     @SuppressWarnings("NullAway.Init")
     protected BillOfMaterial() {}
 
-    BillOfMaterial(String id, String productId, int version, String createdBy, long createdAt) {
+    BillOfMaterial(String id, ProductId productId, int version, String createdBy, long createdAt) {
         this.id = id;
-        this.productId = productId;
+        this.productId = productId.value();
         this.version = version;
         this.createdBy = createdBy;
         this.createdAt = createdAt;
@@ -31,8 +32,8 @@ public class BillOfMaterial {
         return id;
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     /** The first version is 1. */

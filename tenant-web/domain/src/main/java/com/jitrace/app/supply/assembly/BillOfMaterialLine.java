@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.TracingMode;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -35,7 +36,7 @@ public class BillOfMaterialLine {
     protected BillOfMaterialLine() {}
 
     BillOfMaterialLine(String bill, BillOfMaterialView.Line line) {
-        this.id = new Id(bill, line.part());
+        this.id = new Id(bill, line.part().value());
         this.quantity = line.quantity();
         this.tracing = line.tracing();
         this.shown = line.shown();
@@ -44,6 +45,6 @@ public class BillOfMaterialLine {
     }
 
     BillOfMaterialView.Line line() {
-        return new BillOfMaterialView.Line(id.partId(), quantity, tracing, shown, tolerance, unit);
+        return new BillOfMaterialView.Line(new ProductId(id.partId()), quantity, tracing, shown, tolerance, unit);
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.TracingMode;
 import jakarta.enterprise.context.Dependent;
@@ -27,20 +28,20 @@ class BillOfMaterialRepository {
     }
 
     /** The newest version. */
-    Optional<BillOfMaterialView> of(String product) {
+    Optional<BillOfMaterialView> of(ProductId product) {
         return newest(product).map(this::bill);
     }
 
     /** Every version, newest first. */
-    List<BillOfMaterial> versions(String product) {
+    List<BillOfMaterial> versions(ProductId product) {
         return session.createQuery(
                         "from BillOfMaterial b where b.productId = :product order by b.version desc",
                         BillOfMaterial.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .list();
     }
 
-    Optional<BillOfMaterial> newest(String product) {
+    Optional<BillOfMaterial> newest(ProductId product) {
         return versions(product).stream().findFirst();
     }
 
@@ -67,12 +68,12 @@ class BillOfMaterialRepository {
     }
 
     /** Whether a product is among these parts or, at any depth, among theirs; it would then contain itself. */
-    boolean within(String product, List<BillOfMaterialView.Line> lines) {
-        Deque<String> open = new ArrayDeque<>(
+    boolean within(ProductId product, List<BillOfMaterialView.Line> lines) {
+        Deque<ProductId> open = new ArrayDeque<>(
                 lines.stream().map(BillOfMaterialView.Line::part).toList());
-        Set<String> seen = new HashSet<>(open);
+        Set<ProductId> seen = new HashSet<>(open);
         while (!open.isEmpty()) {
-            String part = open.remove();
+            ProductId part = open.remove();
             if (part.equals(product)) {
                 return true;
             }
@@ -85,11 +86,11 @@ class BillOfMaterialRepository {
     }
 
     /** The part numbers that the newest bills trace in one of these ways. */
-    List<String> partsInUse(List<TracingMode> ways) {
+    List<ProductId> partsInUse(List<TracingMode> ways) {
         return Sql.of(
                         "SELECT DISTINCT l.part_id FROM bill_line l JOIN bill_of_material b ON b.id = l.bill_id WHERE l.tracing IN (?)"
                                 + " AND NOT EXISTS (SELECT 1 FROM bill_of_material n WHERE n.product_id = b.product_id AND n.version > b.version)",
                         ways.stream().map(TracingMode::name).toList())
-                .texts(session);
+                .ids(session, ProductId::new);
     }
 }

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -60,7 +61,7 @@ public class BillOfMaterialService {
 
     /** The newest bill of a product; version 0 when it has none, empty when this brand has no such product. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Optional<BillOfMaterialView> find(String product) {
+    public Optional<BillOfMaterialView> find(ProductId product) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> productRepository
@@ -73,19 +74,20 @@ public class BillOfMaterialService {
     /** The unit in which the lines of this part number count. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public MaterialMeasureUnit unit(String part) {
-        return databases.readOnly(user.required().organisation(), () -> materialUnitRepository.ofProduct(part));
+        return databases.readOnly(
+                user.required().organisation(), () -> materialUnitRepository.ofProduct(new ProductId(part)));
     }
 
     /** Every version of a product's bill, newest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<BillOfMaterial> versions(String product) {
+    public List<BillOfMaterial> versions(ProductId product) {
         return databases.inTransaction(
                 user.required().organisation(), () -> billOfMaterialRepository.versions(product));
     }
 
     /** A preview for the brand: the parts that the product's page would show for an item built today according to the bill. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public List<PublicPartView> sample(String product) {
+    public List<PublicPartView> sample(ProductId product) {
         long now = clock.millis();
         return databases.inTransaction(
                 user.required().organisation(),
@@ -107,7 +109,7 @@ public class BillOfMaterialService {
     }
 
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Saving save(String product, List<BillOfMaterialView.Line> lines) {
+    public Saving save(ProductId product, List<BillOfMaterialView.Line> lines) {
         SignedInUser who = user.required();
         Optional<String> fault = new BillOfMaterialView(product, 0, lines).fault();
         if (fault.isPresent()) {

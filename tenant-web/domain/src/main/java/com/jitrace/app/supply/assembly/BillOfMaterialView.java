@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.TracingMode;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Set;
  *
  * @param version from 1; 0 = there is no bill yet
  */
-public record BillOfMaterialView(String product, int version, List<Line> lines) {
+public record BillOfMaterialView(ProductId product, int version, List<Line> lines) {
     /** Most part numbers in one bill. */
     public static final int LINES_MAX = 500;
     /** Most pieces of one part number in one item. */
@@ -28,7 +29,12 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
      * @param tolerance by which count an item may have more or less
      */
     public record Line(
-            String part, long quantity, TracingMode tracing, boolean shown, long tolerance, MaterialMeasureUnit unit) {
+            ProductId part,
+            long quantity,
+            TracingMode tracing,
+            boolean shown,
+            long tolerance,
+            MaterialMeasureUnit unit) {
         public Line {
             if (quantity < 1 || unit.whole(quantity) > QUANTITY_MAX) {
                 throw new IllegalArgumentException("a quantity is 1 to " + QUANTITY_MAX + ", not " + quantity);
@@ -36,12 +42,12 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
         }
 
         /** A line of exactly so many pieces. */
-        public Line(String part, long quantity, TracingMode tracing, boolean shown) {
+        public Line(ProductId part, long quantity, TracingMode tracing, boolean shown) {
             this(part, quantity, tracing, shown, 0, MaterialMeasureUnit.PIECE);
         }
 
         /** A line that the product's page does not show. */
-        public Line(String part, long quantity, TracingMode tracing) {
+        public Line(ProductId part, long quantity, TracingMode tracing) {
             this(part, quantity, tracing, false);
         }
 
@@ -56,7 +62,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
             return unit.read(amount)
                     .filter(count -> count > 0 && unit.whole(count) <= QUANTITY_MAX)
                     .flatMap(count -> unit.readTolerance(tolerance, count)
-                            .map(spread -> new Line(part, count, tracing, false, spread, unit)));
+                            .map(spread -> new Line(new ProductId(part), count, tracing, false, spread, unit)));
         }
 
         /** Like "35 g ± 2 g". */
@@ -84,7 +90,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
 
     /** Key of a text about the first fault that the bill shows without further data; empty when there is none. */
     Optional<String> fault() {
-        Set<String> seen = new HashSet<>();
+        Set<ProductId> seen = new HashSet<>();
         if (lines.isEmpty()) {
             return Optional.of("assembly.bill-empty");
         } else if (lines.size() > LINES_MAX) {
@@ -105,7 +111,7 @@ public record BillOfMaterialView(String product, int version, List<Line> lines) 
     }
 
     /** The same bill for a bench on which the lots of these part numbers lie as codes. */
-    BillOfMaterialView withCodesFor(Set<String> parts) {
+    BillOfMaterialView withCodesFor(Set<ProductId> parts) {
         return new BillOfMaterialView(
                 product,
                 version,

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -103,7 +104,7 @@ public class FinalInspectionService {
 
     /** Oldest first. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public List<AssemblyBenchStep> steps(String ref, int index) {
+    public List<AssemblyBenchStep> steps(BatchRef ref, int index) {
         return databases.inTransaction(user.required().organisation(), () -> assemblyStepRepository.ofItem(ref, index));
     }
 }

@@ -7,6 +7,9 @@ import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
@@ -49,7 +52,7 @@ class LotPiecePicker {
     record Picked(
             AssemblyService.Scanned scanned,
             List<ItemReference> pieces,
-            Set<String> products,
+            Set<ProductId> products,
             List<MovementRefusal> refusals) {}
 
     /**
@@ -57,8 +60,8 @@ class LotPiecePicker {
      *
      * @param isAmbiguous whether they are of several makers or part numbers
      */
-    private record Source(String product, ItemSet pieces, boolean isAmbiguous) {
-        static final Source NONE = new Source("", ItemSet.NONE, false);
+    private record Source(ProductId product, ItemSet pieces, boolean isAmbiguous) {
+        static final Source NONE = new Source(ProductId.NONE, ItemSet.NONE, false);
     }
 
     private final OrganisationDirectory organisationDirectory;
@@ -96,7 +99,7 @@ class LotPiecePicker {
     }
 
     /** Call it outside transactions. */
-    Set<String> ownParties(OrganisationId self) {
+    Set<PartyId> ownParties(OrganisationId self) {
         return Set.copyOf(organisationDirectory.partyIds(self));
     }
 
@@ -122,13 +125,13 @@ class LotPiecePicker {
      *
      * @param needed for each part number that the item takes by lot, the pieces that it still lacks
      */
-    Picked fromStock(Set<String> own, AssemblyService.Scanned scanned, Map<String, Long> needed) {
+    Picked fromStock(Set<PartyId> own, AssemblyService.Scanned scanned, Map<ProductId, Long> needed) {
         return pick(scanned, needed, ref -> usable(own, ref));
     }
 
     /** Picks pieces that are in the item. None come out without a quantity. */
     Picked fromItem(
-            AssemblyService.Scanned scanned, AssemblyItemAndPartsState.Piece item, Set<String> partNumbersInside) {
+            AssemblyService.Scanned scanned, AssemblyItemAndPartsState.Piece item, Set<ProductId> partNumbersInside) {
         return pick(
                 scanned,
                 partNumbersInside.stream().collect(Collectors.toMap(product -> product, product -> 0L)),
@@ -142,11 +145,12 @@ class LotPiecePicker {
     }
 
     /** @param needed by part number; the lots of these part numbers go before others with the same number */
-    private Picked pick(AssemblyService.Scanned scanned, Map<String, Long> needed, Function<String, BitSet> source) {
-        Map<ItemReference, String> products = new LinkedHashMap<>();
+    private Picked pick(
+            AssemblyService.Scanned scanned, Map<ProductId, Long> needed, Function<BatchRef, BitSet> source) {
+        Map<ItemReference, ProductId> products = new LinkedHashMap<>();
         List<AssemblyRecorder.Amount> counted = new ArrayList<>();
         List<MovementRefusal> refusals = new ArrayList<>();
-        Map<String, BitSet> available = new HashMap<>();
+        Map<BatchRef, BitSet> available = new HashMap<>();
         // a stated quantity goes first, so that the other lots only give the rest
         for (AssemblyRecorder.Amount amount : scanned.counted().stream()
                 .sorted(Comparator.comparing(AssemblyRecorder.Amount::isAsNeeded))
@@ -188,19 +192,19 @@ class LotPiecePicker {
     }
 
     /** Takes the first of these pieces that are free, which they then no longer are. */
-    private static List<ItemReference> take(ItemSet pieces, int count, Function<String, BitSet> free) {
+    private static List<ItemReference> take(ItemSet pieces, int count, Function<BatchRef, BitSet> free) {
         List<ItemReference> taken = pieces.stretches().stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
                         .filter(free.apply(some.ref())::get)
-                        .mapToObj(index -> new ItemReference(some.ref(), index)))
+                        .mapToObj(index -> new ItemReference(some.ref().value(), index)))
                 .limit(count)
                 .toList();
-        taken.forEach(piece -> free.apply(piece.batch()).clear(piece.index()));
+        taken.forEach(piece -> free.apply(new BatchRef(piece.batch())).clear(piece.index()));
         return taken;
     }
 
     /** The pieces of the supplier's lot with this number, else those in the box with this label. */
-    private Source source(String number, Set<String> meant) {
+    private Source source(String number, Set<ProductId> meant) {
         List<ProductionLot> ownLots = lotRepository.labelled(number);
         List<StoredPartRecord> records = records(number, ownLots, meant);
         if (!records.isEmpty()) {
@@ -210,7 +214,7 @@ class LotPiecePicker {
                             .map(record -> new ItemNumberRange(record.ref(), record.first(), record.last()))
                             .toList()),
                     records.stream()
-                                            .map(record -> record.authorParty() + record.productId())
+                                            .map(record -> record.authorParty().value() + record.productId())
                                             .distinct()
                                             .count()
                                     > 1
@@ -225,7 +229,7 @@ class LotPiecePicker {
                         .stream()
                         .map(row -> ItemNumberRange.of(row.ref(), row.run().span()))
                         .toList());
-        List<String> products =
+        List<ProductId> products =
                 box.refs().stream().map(this::product).distinct().toList();
         return products.isEmpty() ? Source.NONE : new Source(products.getFirst(), box, products.size() > 1);
     }
@@ -241,12 +245,12 @@ class LotPiecePicker {
                                 !blocked.either(lot.product(), some.ref(), run).isEmpty()));
     }
 
-    private String product(String ref) {
-        return readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+    private ProductId product(BatchRef ref) {
+        return readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse(ProductId.NONE);
     }
 
     /** The records of the suppliers' lots that a number means; none if it means an own lot. */
-    private List<StoredPartRecord> records(String number, List<ProductionLot> ownLots, Set<String> meant) {
+    private List<StoredPartRecord> records(String number, List<ProductionLot> ownLots, Set<ProductId> meant) {
         List<StoredPartRecord> all = partRepository.numbered(number);
         List<StoredPartRecord> fitting = all.stream()
                 .filter(record -> meant.contains(record.productId())
@@ -255,10 +259,10 @@ class LotPiecePicker {
         return fitting.isEmpty() && ownLots.isEmpty() ? all : fitting;
     }
 
-    private BitSet usable(Set<String> own, String ref) {
+    private BitSet usable(Set<PartyId> own, BatchRef ref) {
         BitSet free = new BitSet();
         BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
-        String product = product(ref);
+        ProductId product = product(ref);
         for (ItemStateRun run : readModelQueries.runs(ref)) {
             ItemState state = run.state();
             if (state.status().equals(ItemState.RELEASED)
@@ -274,7 +278,7 @@ class LotPiecePicker {
                 .flatMap(List::stream)
                 .filter(AssembleStatement.class::isInstance)
                 .flatMap(statement -> ((AssembleStatement) statement).parts().items().stream())
-                .filter(some -> some.batch().equals(ref))
+                .filter(some -> some.batch().equals(ref.value()))
                 .forEach(some -> some.ranges().ranges().forEach(range -> free.clear(range.first(), range.last() + 1)));
         return free;
     }

@@ -4,9 +4,9 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.table.FieldFault;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
 public class MaterialMeasureUnitService {
-    public record MeasuredMaterial(String product, String name, MaterialMeasureUnit unit) {}
+    public record MeasuredMaterial(ProductId product, String name, MaterialMeasureUnit unit) {}
 
     private final UnitOfWork unitOfWork;
 
@@ -61,9 +61,9 @@ public class MaterialMeasureUnitService {
     }
 
     /** Returns the faults. A unit is fixed once the product has a lot or is on a bill, because their numbers would change their meaning. */
-    public List<FieldFault> setUnit(String product, MaterialMeasureUnit unit) {
+    public List<FieldFault> setUnit(ProductId product, MaterialMeasureUnit unit) {
         return unitOfWork.inTransaction(() -> {
-            if (productRepository.find(AsciiColumn.searchValue(product)).isEmpty()) {
+            if (productRepository.find(product).isEmpty()) {
                 return List.of(FieldFault.of("product", "assembly.bill-product"));
             } else if (materialUnitRepository.ofProduct(product) != unit
                     && (!lotRepository.of(product).isEmpty()

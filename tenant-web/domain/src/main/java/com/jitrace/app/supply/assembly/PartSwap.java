@@ -2,6 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.hold.BlockedPartFinder;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
@@ -36,7 +38,7 @@ import java.util.stream.Collectors;
  * @param holder the party that has the new part and gets the old one: a workshop, or the brand
  * @param isInside whether the new part goes into the old one, which stays in the item
  */
-public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, String holder, boolean isInside) {
+public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, PartyId holder, boolean isInside) {
     private static final int PARTS_MAX = 10_000;
 
     public enum RecallAfterSwap {
@@ -71,7 +73,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
 
     /** The same part number, or one of the present bill if that no longer has the old one. */
     private boolean fits(BillOfMaterialRepository billOfMaterialRepository) {
-        List<String> designed = billOfMaterialRepository.of(item.productId()).stream()
+        List<ProductId> designed = billOfMaterialRepository.of(item.productId()).stream()
                 .flatMap(bill -> bill.lines().stream())
                 .map(BillOfMaterialView.Line::part)
                 .toList();
@@ -104,10 +106,10 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         List<InstalledPartRange> uses = partQueries.partsOf(item.ref(), item.index(), PARTS_MAX);
         return uses.size() >= PARTS_MAX
                 || uses.stream().filter(InstalledPartRange::inside).anyMatch(use -> {
-                    String product = readModelQueries
+                    ProductId product = readModelQueries
                             .batch(use.ref())
                             .map(CertifiedBatch::productId)
-                            .orElse("");
+                            .orElse(ProductId.NONE);
                     IndexSpan span = use.parts();
                     return ItemStateRun.within(
                                     readModelQueries.runs(use.ref(), span.first(), span.last()),
@@ -116,7 +118,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
                             .stream()
                             .flatMapToInt(run -> blocked.recalled(product, use.ref(), run).stream()
                                     .map(bit -> run.first() + bit))
-                            .anyMatch(index -> !new ItemReference(use.ref(), index).equals(name(oldPart)));
+                            .anyMatch(index -> !new ItemReference(use.ref().value(), index).equals(name(oldPart)));
                 });
     }
 
@@ -128,10 +130,10 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     }
 
     /** For one batch of the brand, so that the chain takes all or none. */
-    List<Statement> statements(String brand, RecallAfterSwap recall, EventDetails details) {
+    List<Statement> statements(PartyId brand, RecallAfterSwap recall, EventDetails details) {
         List<Statement> all = new ArrayList<>();
         if (!holder.equals(brand)) {
-            all.add(new ShipStatement(goods(newPart), brand, Optional.of(holder), details));
+            all.add(new ShipStatement(goods(newPart), brand.value(), Optional.of(holder.value()), details));
             all.add(new ReceiveStatement(goods(newPart), details));
         }
         if (!isInside) {
@@ -140,7 +142,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
         }
         all.add(new AssembleStatement(name(item), new AssemblyStatement.Parts(only(newPart), List.of()), details));
         if (!isInside && !holder.equals(brand)) {
-            all.add(new ShipStatement(goods(oldPart), holder, details));
+            all.add(new ShipStatement(goods(oldPart), holder.value(), details));
         }
         if (recall == RecallAfterSwap.SETTLED) {
             all.add(new LiftRecallStatement(new RecallScope.OfItems(only(item)), Optional.empty(), Optional.empty()));
@@ -153,7 +155,7 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     }
 
     private static ItemReference name(IssuedItem one) {
-        return new ItemReference(one.ref(), one.index());
+        return new ItemReference(one.ref().value(), one.index());
     }
 
     static EventGoods goods(IssuedItem one) {
@@ -161,6 +163,6 @@ public record PartSwap(IssuedItem item, IssuedItem oldPart, IssuedItem newPart, 
     }
 
     private static List<BatchItems> only(IssuedItem one) {
-        return List.of(new BatchItems(one.ref(), IndexRanges.of(one.index(), one.index())));
+        return List.of(new BatchItems(one.ref().value(), IndexRanges.of(one.index(), one.index())));
     }
 }

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.assembly.PublicPartView.BuiltIn;
 import com.jitrace.app.supply.assembly.PublicPartView.Condition;
@@ -54,7 +57,7 @@ public class PublicPartQueries {
      * @param product of the item
      * @param brandParty the brand's party on the chain
      */
-    public List<PublicPartView> in(String product, String ref, int index, String brandParty) {
+    public List<PublicPartView> in(ProductId product, BatchRef ref, int index, PartyId brandParty) {
         return Sql.of("""
                 SELECT n.name, SUM(s.pieces) AS all_pieces, MIN(s.since) AS first_time, MAX(s.latest) AS last_time, BIT_OR(s.makers) AS all_makers,
                   MAX(s.recalled) AS any_recalled, MAX(s.held) AS hold, MAX(s.unit) AS material_unit, MAX(s.used) AS any_used
@@ -63,7 +66,7 @@ public class PublicPartQueries {
     }
 
     /** Single pieces are checked for recalls and holds of themselves, their lot, their batch and their part number. */
-    private static Sql coded(String product, String ref, int index, String brandParty) {
+    private static Sql coded(ProductId product, BatchRef ref, int index, PartyId brandParty) {
         Sql makers =
                 Sql.of("""
                 SELECT COALESCE(BIT_OR(CASE WHEN e.author = ? AND NOT (e.act = 'commission' AND ?) THEN 1 ELSE 2 END), 0)
@@ -87,7 +90,7 @@ public class PublicPartQueries {
     }
 
     /** Counted pieces are checked for those of their lot. */
-    private static Sql counted(String product, String ref, int index) {
+    private static Sql counted(ProductId product, BatchRef ref, int index) {
         Sql arrivals =
                 Sql.of("(?) v WHERE v.holder = k.holder AND v.lot = k.lot", InstalledPartQueries.countedArrivals());
         return Sql.of(
@@ -102,7 +105,7 @@ public class PublicPartQueries {
                 isShownLine(product));
     }
 
-    private static Sql isShownLine(String product) {
+    private static Sql isShownLine(ProductId product) {
         return Sql.of(
                 "l.shown AND l.bill_id = (SELECT m.id FROM bill_of_material m WHERE m.product_id = ? ORDER BY m.version DESC LIMIT 1)",
                 product);
@@ -124,22 +127,22 @@ public class PublicPartQueries {
     }
 
     /** The first few of each shown part number that have codes. */
-    public List<ItemReference> withCodes(String product, String ref, int index, int eachMax) {
-        Set<String> shown = billOfMaterialRepository.of(product).stream()
+    public List<ItemReference> withCodes(ProductId product, BatchRef ref, int index, int eachMax) {
+        Set<ProductId> shown = billOfMaterialRepository.of(product).stream()
                 .flatMap(bill -> bill.lines().stream())
                 .filter(BillOfMaterialView.Line::shown)
                 .map(BillOfMaterialView.Line::part)
                 .collect(Collectors.toSet());
-        Map<String, List<PartQueries.CodedContent>> byPart =
+        Map<ProductId, List<PartQueries.CodedContent>> byPart =
                 partQueries.codedContents(ref, new IndexSpan(index, index)).stream()
                         .collect(Collectors.groupingBy(some -> batchLotAndProductQueries
                                 .findBatch(some.ref())
                                 .map(CertifiedBatch::productId)
-                                .orElse("")));
+                                .orElse(ProductId.NONE)));
         return shown.stream()
                 .flatMap(part -> byPart.getOrDefault(part, List.of()).stream()
                         .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
-                                .mapToObj(one -> new ItemReference(some.ref(), one)))
+                                .mapToObj(one -> new ItemReference(some.ref().value(), one)))
                         .limit(eachMax))
                 .toList();
     }

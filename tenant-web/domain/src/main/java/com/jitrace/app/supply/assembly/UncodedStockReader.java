@@ -8,6 +8,8 @@ import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -40,7 +42,7 @@ public class UncodedStockReader {
      * @param quantity a count of its unit
      */
     public record Balance(
-            String lot, String label, String productId, long quantity, MaterialMeasureUnit unit, LotDates days) {}
+            String lot, String label, ProductId productId, long quantity, MaterialMeasureUnit unit, LotDates days) {}
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
@@ -69,7 +71,7 @@ public class UncodedStockReader {
     }
 
     /** The ids of the parties whose stock counts as this organisation's. Call it outside transactions. */
-    List<String> ownParties(OrganisationId self) {
+    List<PartyId> ownParties(OrganisationId self) {
         return organisationDirectory.partyIds(self);
     }
 
@@ -81,10 +83,10 @@ public class UncodedStockReader {
     }
 
     /** Of several products' lots with one label, the one in stock is meant. */
-    AssemblyItemAndPartsState.Counted counted(Set<String> own, AssemblyRecorder.Amount some) {
+    AssemblyItemAndPartsState.Counted counted(Set<PartyId> own, AssemblyRecorder.Amount some) {
 
         ToLongFunction<String> there = id -> own.stream()
-                .flatMap(party -> partQueries.stock(id, party).stream())
+                .flatMap(party -> partQueries.stock(id, party.value()).stream())
                 .mapToLong(UncodedPartStock::qty)
                 .sum();
         String lot = some.lot().matches("[0-9a-f]{32}")
@@ -98,7 +100,7 @@ public class UncodedStockReader {
                 partQueries
                         .lot(AsciiColumn.searchValue(lot))
                         .map(CertifiedLot::productId)
-                        .orElse(""),
+                        .orElse(ProductId.NONE),
                 count(materialUnitRepository.ofLot(lot), some.quantity(), some.typed()),
                 there.applyAsLong(AsciiColumn.searchValue(lot)));
     }
@@ -107,7 +109,8 @@ public class UncodedStockReader {
     List<Balance> balances() {
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .flatMap(party -> {
-                    List<UncodedPartStock> held = unitOfWork.inTransaction(() -> partQueries.stockAt(party.id()));
+                    List<UncodedPartStock> held = unitOfWork.inTransaction(
+                            () -> partQueries.stockAt(party.id().value()));
                     return held.isEmpty()
                             ? Stream.empty()
                             : databases
@@ -127,7 +130,7 @@ public class UncodedStockReader {
         return new Balance(
                 some.lot(),
                 own.map(ProductionLot::label).orElse(""),
-                own.map(ProductionLot::productId).orElse(""),
+                own.map(ProductionLot::productId).orElse(ProductId.NONE),
                 some.qty(),
                 materialUnitRepository.ofLot(some.lot()),
                 lot.map(ProductionLot::days).orElse(LotDates.NONE));
@@ -145,7 +148,8 @@ public class UncodedStockReader {
                                         .stream()
                                         .flatMap(party -> databases
                                                 .inTransaction(
-                                                        party.tenant(), () -> productRepository.names(List.of(id)))
+                                                        party.tenant(),
+                                                        () -> productRepository.names(List.of(new ProductId(id))))
                                                 .stream())
                                         .findFirst())
                         .orElse(id);

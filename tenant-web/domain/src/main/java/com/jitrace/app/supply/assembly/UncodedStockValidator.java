@@ -9,6 +9,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -62,12 +63,12 @@ class UncodedStockValidator {
         this.materialRepository = materialRepository;
     }
 
-    RecordingResult ofOwnLot(String product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
+    RecordingResult ofOwnLot(ProductId product, String label, AssemblyRecorder.Flow flow, Optional<PlaceInput> where) {
         if (label.isBlank() || label.trim().length() > LABEL_CHARACTERS_MAX) {
             return refused(label, "capture.lot-form");
         }
         if (!unitOfWork.inTransaction(() -> productRepository.find(product).isPresent())) {
-            return refused(product, "assembly.bill-product");
+            return refused(product.value(), "assembly.bill-product");
         }
         Optional<LocalDate> known = unitOfWork.inTransaction(() ->
                 lotRepository.find(product, label).flatMap(lot -> lot.days().expires()));
@@ -104,7 +105,7 @@ class UncodedStockValidator {
             return refused("", "assembly.quantity");
         }
         boolean over = flow.way() == CountedPartsStatement.Flow.OVER;
-        if (over != flow.to().filter(to -> to.matches("[0-9a-f]{32}")).isPresent()) {
+        if (over != flow.to().filter(to -> to.value().matches("[0-9a-f]{32}")).isPresent()) {
             return refused("", "capture.unknown-addressee");
         }
         Optional<Party> party =

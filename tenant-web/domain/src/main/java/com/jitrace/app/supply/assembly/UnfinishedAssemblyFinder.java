@@ -2,6 +2,8 @@ package com.jitrace.app.supply.assembly;
 
 import com.jitrace.app.goods.movement.rule.UnfinishedGoods;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -53,9 +55,9 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     @Override
-    public Map<Integer, MovementRefusalReason> among(AuthorisableAct act, String ref, IndexSpan items) {
-        String product =
-                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+    public Map<Integer, MovementRefusalReason> among(AuthorisableAct act, BatchRef ref, IndexSpan items) {
+        ProductId product =
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse(ProductId.NONE);
         List<BillVersion> bills = versions(product);
         if (bills.isEmpty()) {
             return Map.of();
@@ -70,7 +72,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
         return found;
     }
 
-    private List<Integer> incomplete(List<BillVersion> bills, String ref, IndexSpan items) {
+    private List<Integer> incomplete(List<BillVersion> bills, BatchRef ref, IndexSpan items) {
         return installedPartQueries.productsInside(ref, items).stream()
                 .collect(Collectors.groupingBy(ProductInside::item))
                 .entrySet()
@@ -81,7 +83,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     private static boolean fills(List<ProductInside> inside, BillVersion version) {
-        Map<String, Long> pieces =
+        Map<ProductId, Long> pieces =
                 inside.stream().collect(Collectors.toMap(ProductInside::product, ProductInside::pieces, Long::sum));
         return inside.stream().allMatch(some -> some.lastBuiltInAt() < version.until())
                 && version.bill().lines().stream()
@@ -89,7 +91,7 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
                                 || pieces.getOrDefault(line.part(), 0L) >= line.least());
     }
 
-    private Map<Integer, MovementRefusalReason> ofMadeItems(String ref, IndexSpan items) {
+    private Map<Integer, MovementRefusalReason> ofMadeItems(BatchRef ref, IndexSpan items) {
         List<AssemblyStepRepository.Made> made = assemblyStepRepository.madeItems(ref, items.first(), items.last());
         BitSet blocked = made.isEmpty()
                 ? new BitSet()
@@ -106,12 +108,12 @@ public class UnfinishedAssemblyFinder implements UnfinishedGoods {
     }
 
     /** Unfinished items may go to a partner that finishes them. */
-    private boolean isBuiltByPartners(String product) {
+    private boolean isBuiltByPartners(ProductId product) {
         return readModelQueries.authorisationsForOwnGoods().stream()
                 .anyMatch(auth -> auth.allows("assemble", clock.millis()) && auth.covers(product));
     }
 
-    private List<BillVersion> versions(String product) {
+    private List<BillVersion> versions(ProductId product) {
 
         List<BillVersion> all = new ArrayList<>();
         long until = Long.MAX_VALUE;

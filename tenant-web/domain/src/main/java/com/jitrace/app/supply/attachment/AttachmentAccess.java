@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.extension.EnabledPackCache;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -52,7 +53,7 @@ public class AttachmentAccess {
     }
 
     /** @param party the user's own party for that brand; "" for the own brand, or for a supplier's only customer */
-    Optional<AttachmentTargetBrand> find(String party) {
+    Optional<AttachmentTargetBrand> find(PartyId party) {
         List<AttachmentTargetBrand> all = scopes();
         return all.stream()
                 .filter(scope -> party.isEmpty()

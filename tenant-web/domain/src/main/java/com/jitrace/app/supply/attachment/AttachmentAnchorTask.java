@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -52,7 +53,7 @@ class AttachmentAnchorTask implements ScheduledTask {
 
     @Override
     public void run(OrganisationId brand) {
-        String party = organisationDirectory.brandParty(brand);
+        PartyId party = organisationDirectory.brandParty(brand);
         databases.inTransaction(brand, () -> {
             for (long id : attachmentRepository.dueSubmissions(unitOfWork.now(), SUBMISSIONS_PER_RUN_MAX)) {
                 outboxRepository

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -75,8 +76,8 @@ public class AttachmentImporter implements Importer {
      * @param party a supplier's own party for the brand, or ""
      * @param fileKind of the rows that name none
      */
-    public static ImportOptions options(String party, String fileKind) {
-        return ImportOptions.of(PARTY, party).with(FILE_KIND, fileKind);
+    public static ImportOptions options(PartyId party, String fileKind) {
+        return ImportOptions.of(PARTY, party.value()).with(FILE_KIND, fileKind);
     }
 
     @Override
@@ -106,7 +107,7 @@ public class AttachmentImporter implements Importer {
 
     @Override
     public Writer check(ImportFileCheck check) throws UnreadableTableException {
-        AttachmentTargetBrand scope = access.find(check.options().text(PARTY))
+        AttachmentTargetBrand scope = access.find(new PartyId(check.options().text(PARTY)))
                 .orElseThrow(() -> new UnreadableTableException("attachment.no-brand"));
         UploadedZip archive = UploadedZip.of(
                 uploadedZipRepository, unitOfWork, check.options().text(UploadedZip.OPTION));

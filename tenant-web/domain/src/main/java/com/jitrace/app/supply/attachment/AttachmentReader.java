@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -55,26 +57,29 @@ public class AttachmentReader {
      * @param party a supplier's own party for the brand, or ""
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.SUPPLIER, Role.AUDITOR})
-    public ListRows<AttachmentRow> page(String party, ListQuery query) {
+    public ListRows<AttachmentRow> page(PartyId party, ListQuery query) {
         return access.find(party)
                 .map(scope -> databases
                         .readOnly(
                                 scope.brand(),
                                 () -> attachmentRepository.page(
-                                        scope.isOwn() ? "" : scope.party().id(), query))
+                                        scope.isOwn()
+                                                ? PartyId.NONE
+                                                : scope.party().id(),
+                                        query))
                         .load(some -> databases.readOnly(scope.brand(), () -> rows(scope, some))))
                 .orElseGet(() -> ListRows.of(List.of(), query));
     }
 
     /** Those that count for any of these items, newest first. */
-    public List<AttachmentRow> ofItems(String ref, IndexSpan items) {
+    public List<AttachmentRow> ofItems(BatchRef ref, IndexSpan items) {
         return scope(ref)
                 .map(scope -> databases.readOnly(scope.brand(), () -> rows(scope, visible(scope, ref, items))))
                 .orElse(List.of());
     }
 
     /** Another party's item does not tell a partner its lot or heat. */
-    private List<FileAttachment> visible(AttachmentTargetBrand scope, String ref, IndexSpan items) {
+    private List<FileAttachment> visible(AttachmentTargetBrand scope, BatchRef ref, IndexSpan items) {
         if (!scope.isOwn()
                 && attachmentSubjectReader
                         .madeBy(scope.party().id(), ref, List.of(items))
@@ -94,7 +99,7 @@ public class AttachmentReader {
     }
 
     /** What the own brand holds for one of its items: the certificate of its record, and its attachments. */
-    public List<ItemFile> held(String ref, int index, List<StoredPartRecord> records) {
+    public List<ItemFile> held(BatchRef ref, int index, List<StoredPartRecord> records) {
         return scope(ref)
                 .filter(AttachmentTargetBrand::isOwn)
                 .map(scope ->
@@ -103,7 +108,7 @@ public class AttachmentReader {
     }
 
     private List<ItemFile> held(
-            AttachmentTargetBrand scope, String ref, IndexSpan item, List<StoredPartRecord> records) {
+            AttachmentTargetBrand scope, BatchRef ref, IndexSpan item, List<StoredPartRecord> records) {
         return Stream.concat(
                         itemAttachedFileReader.certified(records).stream()
                                 .map(record -> new ItemFile(BilingualText.of("part.conformity"), record.certificate())),
@@ -131,21 +136,21 @@ public class AttachmentReader {
 
     /** The names of those whose heats the own brand can attach files to, by their parties. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Map<String, String> makers() {
-        return access.find("")
+    public Map<PartyId, String> makers() {
+        return access.find(PartyId.NONE)
                 .filter(AttachmentTargetBrand::isOwn)
                 .map(scope -> databases.readOnly(scope.brand(), () -> attachmentSubjectReader.makers(scope)))
                 .orElse(Map.of());
     }
 
-    private Optional<AttachmentTargetBrand> scope(String ref) {
+    private Optional<AttachmentTargetBrand> scope(BatchRef ref) {
         return codeBatchIssuerRepository.owner(ref).flatMap(access::forBrand);
     }
 
     private List<AttachmentRow> rows(AttachmentTargetBrand scope, List<FileAttachment> attachments) {
         Map<String, String> names = new HashMap<>();
         UnaryOperator<String> name =
-                party -> names.computeIfAbsent(party, first -> attachmentSubjectReader.name(scope, party));
+                party -> names.computeIfAbsent(party, first -> attachmentSubjectReader.name(scope, new PartyId(party)));
         Set<String> held = itemAttachedFileReader.held(attachments.stream()
                 .filter(one -> one.subject() instanceof AttachmentSubject.RecordedLot)
                 .toList());
@@ -153,8 +158,10 @@ public class AttachmentReader {
                 .map(one -> new AttachmentRow(
                         one,
                         scope.kinds().label(one.kind()),
-                        name.apply(one.author()),
-                        one.subject() instanceof AttachmentSubject.Heat heat ? name.apply(heat.maker()) : "",
+                        name.apply(one.author().value()),
+                        one.subject() instanceof AttachmentSubject.Heat heat
+                                ? name.apply(heat.maker().value())
+                                : "",
                         attachmentSubjectReader.label(one.subject()),
                         !(one.subject() instanceof AttachmentSubject.RecordedLot) || held.contains(one.file())))
                 .toList();

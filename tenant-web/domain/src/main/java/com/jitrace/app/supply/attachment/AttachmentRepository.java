@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -73,7 +76,7 @@ class AttachmentRepository {
     }
 
     /** Like all that do not say otherwise: without the withdrawn ones. */
-    List<FileAttachment> ofItems(String ref, IndexSpan items) {
+    List<FileAttachment> ofItems(BatchRef ref, IndexSpan items) {
         return select(Sql.of(
                 "attachment WHERE ref = ? AND first_index <= ? AND last_index >= ? AND withdrawn_at = 0",
                 ref,
@@ -124,7 +127,7 @@ class AttachmentRepository {
     }
 
     /** Also the withdrawn ones, of this author or, for "", of all. */
-    ListRows<FileAttachment> page(String author, ListQuery query) {
+    ListRows<FileAttachment> page(PartyId author, ListQuery query) {
         Sql wanted = SqlList.containing(query.text(), "file_name, kind, ref, heat, record_lot")
                 .andIf(!author.isEmpty(), "author_party = ?", author);
         return new SqlList("id", Sql.of("attachment WHERE ?", wanted), "added_at DESC, outbox_id DESC, outbox_entry")
@@ -144,7 +147,7 @@ class AttachmentRepository {
                 row.getString("file_hash"),
                 row.getString("file_name"),
                 subject(row),
-                row.getString("author_party"),
+                new PartyId(row.getString("author_party")),
                 row.getLong("added_at"),
                 row.getString("salt"),
                 row.getString("details_salt"),
@@ -155,13 +158,15 @@ class AttachmentRepository {
     private static AttachmentSubject subject(ResultSet row) throws SQLException {
         if (!row.getString("ref").isEmpty()) {
             return new AttachmentSubject.Items(
-                    row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"));
+                    new BatchRef(row.getString("ref")), row.getInt("first_index"), row.getInt("last_index"));
         } else if (!row.getString("product_id").isEmpty()) {
             return new AttachmentSubject.RecordedLot(
-                    row.getString("maker_party"), row.getString("product_id"), row.getString("record_lot"));
+                    new PartyId(row.getString("maker_party")),
+                    new ProductId(row.getString("product_id")),
+                    row.getString("record_lot"));
         }
         return row.getString("lot_id").isEmpty()
-                ? new AttachmentSubject.Heat(row.getString("maker_party"), row.getString("heat"))
+                ? new AttachmentSubject.Heat(new PartyId(row.getString("maker_party")), row.getString("heat"))
                 : new AttachmentSubject.ProductionLot(row.getString("lot_id"));
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
@@ -40,7 +41,7 @@ public class AttachmentService {
      *
      * @param party a supplier's own party for the brand, or ""
      */
-    public SaveResult attach(String party, AttachmentRequest request) {
+    public SaveResult attach(PartyId party, AttachmentRequest request) {
         return access.find(party)
                 .map(scope -> planner.plan(scope, List.of(request)))
                 .map(plan -> plan.faults().isEmpty() ? writer.write(plan) : new SaveResult.NotStored(plan.faults()))
@@ -53,7 +54,7 @@ public class AttachmentService {
     /** The caller has found the records in the brand's own database, and knows that they lack these files. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
     public SaveResult attachCertificates(List<LateCertificate> certificates) {
-        AttachmentPlan plan = planner.planCertificates(access.find("").orElseThrow(), certificates);
+        AttachmentPlan plan = planner.planCertificates(access.find(PartyId.NONE).orElseThrow(), certificates);
         return plan.faults().isEmpty() ? writer.write(plan) : new SaveResult.NotStored(plan.faults());
     }
 

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.Locale;
@@ -12,7 +15,7 @@ public sealed interface AttachmentSubject {
     }
 
     /** Neighbouring items of one batch. */
-    record Items(String ref, int first, int last) implements AttachmentSubject {
+    record Items(BatchRef ref, int first, int last) implements AttachmentSubject {
         @Override
         public boolean overlaps(AttachmentSubject other) {
             return other instanceof Items items && range().overlaps(items.range());
@@ -33,7 +36,7 @@ public sealed interface AttachmentSubject {
      *
      * @param lot as the records have it, or ""
      */
-    record RecordedLot(String maker, String product, String lot) implements AttachmentSubject {
+    record RecordedLot(PartyId maker, ProductId product, String lot) implements AttachmentSubject {
         static RecordedLot of(StoredPartRecord record) {
             return new RecordedLot(record.authorParty(), record.productId(), record.lot());
         }
@@ -47,7 +50,7 @@ public sealed interface AttachmentSubject {
      *
      * @param number in capitals
      */
-    record Heat(String maker, String number) implements AttachmentSubject {
+    record Heat(PartyId maker, String number) implements AttachmentSubject {
         public Heat {
             number = LotRepository.tidy(number).toUpperCase(Locale.ROOT);
         }

@@ -3,6 +3,8 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.table.FieldFault;
@@ -42,10 +44,10 @@ final class AttachmentSubjectFinder {
     private final AttachmentTargetBrand scope;
     private final Map<String, IssuedItem> items;
     private final AttachmentSubjectReader attachmentSubjectReader;
-    private final Map<String, BitSet> madeByPartner = new HashMap<>();
+    private final Map<BatchRef, BitSet> madeByPartner = new HashMap<>();
     private final Map<String, List<ProductionLot>> lotsByLabel = new HashMap<>();
     private final List<CertifiedAuthorisation> authorisations;
-    private @Nullable Map<String, String> makers;
+    private @Nullable Map<PartyId, String> makers;
 
     /** @param items by the texts of their codes */
     AttachmentSubjectFinder(
@@ -89,7 +91,7 @@ final class AttachmentSubjectFinder {
         if (codes.size() > AttachmentRequest.CODES_MAX) {
             throw new NotFound("code", "attachment.too-many-codes", AttachmentRequest.CODES_MAX);
         }
-        Map<String, BitSet> byBatch = new TreeMap<>();
+        Map<BatchRef, BitSet> byBatch = new TreeMap<>();
         for (String code : codes) {
             IssuedItem item = items.get(code);
             if (item == null || !item.brand().equals(scope.brand())) {
@@ -117,7 +119,7 @@ final class AttachmentSubjectFinder {
                         .get(item.index());
     }
 
-    private BitSet madeByPartner(String ref) {
+    private BitSet madeByPartner(BatchRef ref) {
         List<IndexSpan> named = items.values().stream()
                 .filter(item -> item.ref().equals(ref))
                 .map(IssuedItem::index)
@@ -157,14 +159,14 @@ final class AttachmentSubjectFinder {
     }
 
     /** Without a supplier, the one whose records name this heat. */
-    private String maker(String number, String supplier) throws NotFound {
+    private PartyId maker(String number, String supplier) throws NotFound {
         if (makers == null) {
             makers = attachmentSubjectReader.makers(scope);
         }
-        List<String> fitting = supplier.isEmpty()
+        List<PartyId> fitting = supplier.isEmpty()
                 ? attachmentSubjectReader.makersOfHeat(number)
                 : makers.entrySet().stream()
-                        .filter(one -> one.getKey().equals(supplier)
+                        .filter(one -> one.getKey().value().equals(supplier)
                                 || LotRepository.tidy(one.getValue()).equalsIgnoreCase(LotRepository.tidy(supplier)))
                         .map(Map.Entry::getKey)
                         .toList();

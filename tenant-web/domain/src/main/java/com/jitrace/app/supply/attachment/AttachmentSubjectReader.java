@@ -4,6 +4,8 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.supply.part.PartRepository;
@@ -62,7 +64,7 @@ class AttachmentSubjectReader {
     }
 
     /** Those in force that let a partner register parts or release goods. */
-    List<CertifiedAuthorisation> authorisationsToMake(String party) {
+    List<CertifiedAuthorisation> authorisationsToMake(PartyId party) {
         return readModelQueries.authorisationsOf(party).stream()
                 .filter(one ->
                         one.toParty().equals(party) && MAKING.stream().anyMatch(act -> one.allows(act, clock.millis())))
@@ -70,7 +72,7 @@ class AttachmentSubjectReader {
     }
 
     /** Those of these items that the party registered or released. */
-    BitSet madeBy(String party, String ref, List<IndexSpan> items) {
+    BitSet madeBy(PartyId party, BatchRef ref, List<IndexSpan> items) {
         BitSet made = new BitSet();
         journeyGrouper.of(ref, items, Set.of()).stream()
                 .filter(journey -> journey.events().stream()
@@ -82,7 +84,7 @@ class AttachmentSubjectReader {
     }
 
     /** The ids of these items' lots. */
-    Set<String> lotsOf(String ref, IndexSpan items) {
+    Set<String> lotsOf(BatchRef ref, IndexSpan items) {
         return readModelQueries.runs(ref, items.first(), items.last()).stream()
                 .map(run -> run.state().lot())
                 .collect(Collectors.toSet());
@@ -100,8 +102,8 @@ class AttachmentSubjectReader {
     }
 
     /** The names of the brand and of all who ever might register its parts, by their parties. */
-    Map<String, String> makers(AttachmentTargetBrand own) {
-        Map<String, String> names = new LinkedHashMap<>();
+    Map<PartyId, String> makers(AttachmentTargetBrand own) {
+        Map<PartyId, String> names = new LinkedHashMap<>();
         readModelQueries.authorisations().stream()
                 .filter(one -> one.acts().contains(AuthorisableAct.COMMISSION.written()))
                 .map(CertifiedAuthorisation::toParty)
@@ -112,7 +114,7 @@ class AttachmentSubjectReader {
     }
 
     /** The parties whose records of parts name this heat. */
-    List<String> makersOfHeat(String number) {
+    List<PartyId> makersOfHeat(String number) {
         return partRepository.numbered(number).stream()
                 .map(AttachmentSubject.Heat::of)
                 .filter(heat -> heat.equals(new AttachmentSubject.Heat(heat.maker(), number)))
@@ -122,7 +124,7 @@ class AttachmentSubjectReader {
     }
 
     /** A party's name as the reader may know it; "" if it is unknown. */
-    String name(AttachmentTargetBrand reader, String party) {
+    String name(AttachmentTargetBrand reader, PartyId party) {
         return reader.isOwn() && party.equals(reader.party().id())
                 ? reader.brandName()
                 : partnershipRepository.nameOf(party).orElse("");

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.media.UploadedZip;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -58,7 +59,7 @@ class AttachmentWriter {
             return SaveResult.NotStored.of("file", refusal.get());
         }
         // the brand signs, so that a consumer's proof needs no partner's authorisation
-        String signer = organisationDirectory.brandParty(scope.brand());
+        PartyId signer = organisationDirectory.brandParty(scope.brand());
         List<Long> submissions = databases.inTransaction(scope.brand(), () -> {
             List<Long> rows = new ArrayList<>();
             for (int from = 0; from < added.size(); from += NOTES_PER_SUBMISSION_MAX) {

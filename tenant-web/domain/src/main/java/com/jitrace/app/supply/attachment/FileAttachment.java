@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.Hash;
@@ -19,7 +20,7 @@ public record FileAttachment(
         String file,
         String name,
         AttachmentSubject subject,
-        String author,
+        PartyId author,
         long addedAt,
         String salt,
         String detailsSalt,
@@ -66,7 +67,7 @@ public record FileAttachment(
             case AttachmentSubject.Items items -> document.with("items", items.name());
             case AttachmentSubject.ProductionLot lot -> document.with("lot", lot.id());
             case AttachmentSubject.Heat heat ->
-                document.with("heat", heat.number()).with("maker", heat.maker());
+                document.with("heat", heat.number()).with("maker", heat.maker().value());
             case AttachmentSubject.RecordedLot lot ->
                 throw new IllegalStateException("the certificate of records has no note: " + lot);
         };
@@ -76,7 +77,7 @@ public record FileAttachment(
     public CanonicalJson details() {
         return CanonicalJson.EMPTY
                 .with("at", addedAt)
-                .with("by", author)
+                .with("by", author.value())
                 .with("name", name)
                 .with("salt", detailsSalt);
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.attachment;
 import com.jitrace.app.goods.context.AttachedFileFacts;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileQueries;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.text.IndexSpan;
@@ -36,7 +37,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     }
 
     @Override
-    public OfItems of(PackFile rules, String ref, IndexSpan items) {
+    public OfItems of(PackFile rules, BatchRef ref, IndexSpan items) {
         List<StoredPartRecord> records = records(ref, items);
         Set<StoredPartRecord> certified = Set.copyOf(certified(records));
         return new ItemAttachedFiles(
@@ -44,7 +45,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     }
 
     /** Those on any of these items, their heats or these lots, newest first. */
-    List<FileAttachment> attachments(String ref, IndexSpan items, List<StoredPartRecord> records, Set<String> lots) {
+    List<FileAttachment> attachments(BatchRef ref, IndexSpan items, List<StoredPartRecord> records, Set<String> lots) {
         ItemAttachedFiles all = new ItemAttachedFiles(
                 attachmentRepository, new AttachmentKinds(List.of()), ref, items, records, record -> false);
         return newestFirst(
@@ -52,7 +53,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
     }
 
     /** Those that a consumer's proof can lead to: on the item or its lot, with a final note. Newest first. */
-    public List<FileAttachment> provable(String ref, int index, String lotId) {
+    public List<FileAttachment> provable(BatchRef ref, int index, String lotId) {
 
         return newestFirst(Stream.concat(
                         attachmentRepository.ofItems(ref, new IndexSpan(index, index)).stream(),
@@ -84,7 +85,7 @@ public class ItemAttachedFileReader implements AttachedFileFacts {
                 .toList();
     }
 
-    List<StoredPartRecord> records(String ref, IndexSpan items) {
+    List<StoredPartRecord> records(BatchRef ref, IndexSpan items) {
         return partRepository.records(ref, items.first(), items.last()).stream()
                 .filter(record -> !partRepository.isRefused(record))
                 .toList();

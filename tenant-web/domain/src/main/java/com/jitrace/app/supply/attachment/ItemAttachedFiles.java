@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.attachment;
 
 import com.jitrace.app.goods.context.AttachedFileFacts;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class ItemAttachedFiles implements AttachedFileFacts.OfItems {
     ItemAttachedFiles(
             AttachmentRepository repository,
             AttachmentKinds kinds,
-            String ref,
+            BatchRef ref,
             IndexSpan items,
             List<StoredPartRecord> records,
             Predicate<StoredPartRecord> isCertified) {

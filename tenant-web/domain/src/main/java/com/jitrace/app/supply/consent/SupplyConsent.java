@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.consent;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.credential.SecretTokens;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
@@ -48,8 +50,8 @@ public class SupplyConsent {
     protected SupplyConsent() {}
 
     /** The migration computes the same. */
-    static String idOf(String party, String productId) {
-        return SecretTokens.sha256(party + productId).substring(0, 32);
+    static String idOf(PartyId party, ProductId productId) {
+        return SecretTokens.sha256(party.value() + productId).substring(0, 32);
     }
 
     /** Only the newest request can be approved. */
@@ -80,12 +82,12 @@ public class SupplyConsent {
         return id;
     }
 
-    public String getParty() {
-        return party;
+    public PartyId getParty() {
+        return new PartyId(party);
     }
 
-    public String getProductId() {
-        return productId;
+    public ProductId getProductId() {
+        return new ProductId(productId);
     }
 
     public SupplyConsentState getState() {

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.goods.supplied.StandInPairingRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
@@ -46,9 +47,9 @@ class SupplyConsentDecisionService {
 
     ApprovalHandler.Execution voidSupply(ApprovalRequest request) {
         return execute(request, consent -> {
-            for (String ref : standInPairingRepository.standingBatches(consent.getParty(), consent.getProductId())) {
+            for (BatchRef ref : standInPairingRepository.standingBatches(consent.getParty(), consent.getProductId())) {
                 standInPairingRepository.voidAll(consent.getParty(), ref, unitOfWork.now());
-                eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), ref));
+                eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), ref.value()));
             }
             change(consent, SupplyConsentState.VOIDED, SecurityEvent.Kind.SUPPLY_VOIDED, request.subject());
         });
@@ -77,7 +78,7 @@ class SupplyConsentDecisionService {
     private void change(SupplyConsent consent, SupplyConsentState next, SecurityEvent.Kind kind, String summary) {
         consent.change(next, unitOfWork.now());
         log.recordInTransaction(unitOfWork.user(), kind, summary);
-        eventPublisher.publish(
-                new SupplyConsentChangedEvent(unitOfWork.newId(), consent.getId(), consent.getParty(), next, summary));
+        eventPublisher.publish(new SupplyConsentChangedEvent(
+                unitOfWork.newId(), consent.getId(), consent.getParty().value(), next, summary));
     }
 }

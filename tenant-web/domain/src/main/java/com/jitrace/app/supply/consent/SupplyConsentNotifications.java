@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.consent;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -24,7 +25,7 @@ class SupplyConsentNotifications {
                         SupplyConsentChangedEvent.TYPE,
                         SupplyConsentChangedEvent.class,
                         (maker, change) -> organisationDirectory
-                                .partyById(change.party())
+                                .partyById(new PartyId(change.party()))
                                 .map(supplier -> message(change, senders(maker, supplier.organisation()))))
                 .on(
                         CustomerRecalledSuppliedItemsEvent.TYPE,

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.consent;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.List;
@@ -20,7 +22,7 @@ interface SupplyConsentRepository {
     }
 
     /** An existing one stays as it is. */
-    default void add(String party, String productId, SupplyConsent.SupplyConsentState state, long now) {
+    default void add(PartyId party, ProductId productId, SupplyConsent.SupplyConsentState state, long now) {
         Sql.of(
                         "INSERT INTO supply_consent (id, party, product_id, state, supplied, changed_at) VALUES (?) ON DUPLICATE KEY UPDATE id = id",
                         List.of(SupplyConsent.idOf(party, productId), party, productId, state.name(), false, now))

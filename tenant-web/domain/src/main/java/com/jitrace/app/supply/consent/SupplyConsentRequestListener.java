@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.partner.PartnershipChangedEvent;
@@ -51,9 +52,10 @@ class SupplyConsentRequestListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId customer, StoredEvent event) {
-        String party = event.type().equals(CodesGrantedEvent.TYPE)
-                ? event.as(CodesGrantedEvent.class).supplier()
-                : event.as(PartnershipChangedEvent.class).party();
+        PartyId party = new PartyId(
+                event.type().equals(CodesGrantedEvent.TYPE)
+                        ? event.as(CodesGrantedEvent.class).supplier()
+                        : event.as(PartnershipChangedEvent.class).party());
         organisationDirectory
                 .partyById(party)
                 .filter(supplier -> partnershipService.newestState(supplier) == PartnershipState.ACTIVE)

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.consent;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -40,7 +42,7 @@ public class SupplyConsentRequestService {
      * @param suppliedBefore whether it was supplied before consents were needed; asked only by the first call
      */
     public SupplyConsentState request(
-            OrganisationId maker, String party, String productId, BooleanSupplier suppliedBefore) {
+            OrganisationId maker, PartyId party, ProductId productId, BooleanSupplier suppliedBefore) {
         String id = SupplyConsent.idOf(party, productId);
         Optional<SupplyConsent> known = databases.readOnly(maker, () -> consents.find(id));
         if (known.isPresent()) {
@@ -51,13 +53,13 @@ public class SupplyConsentRequestService {
         return databases.inTransaction(maker, () -> {
             SupplyConsentState first = running ? SupplyConsentState.UNCONFIRMED : SupplyConsentState.REQUESTED;
             consents.add(party, productId, first, clock.millis());
-            eventPublisher.publish(new SupplyConsentChangedEvent(id, id, party, first, summary));
+            eventPublisher.publish(new SupplyConsentChangedEvent(id, id, party.value(), first, summary));
             return consents.lock(id).orElseThrow().getState();
         });
     }
 
     /** After {@link #request}. */
-    public void noteSupply(OrganisationId maker, String party, String productId) {
+    public void noteSupply(OrganisationId maker, PartyId party, ProductId productId) {
         databases.inTransaction(maker, () -> {
             consents.lock(SupplyConsent.idOf(party, productId)).orElseThrow().markSupplied();
             return true;
@@ -65,7 +67,7 @@ public class SupplyConsentRequestService {
     }
 
     /** Repeatable. */
-    public void noteRecall(OrganisationId maker, String party, String productId, long recalledAt) {
+    public void noteRecall(OrganisationId maker, PartyId party, ProductId productId, long recalledAt) {
         request(maker, party, productId, () -> true);
         String id = SupplyConsent.idOf(party, productId);
         String summary = names.of(maker, party, productId).summary();

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.consent;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -20,7 +22,7 @@ class SupplyNameService {
         this.productCatalogue = productCatalogue;
     }
 
-    SupplyConsentNames of(OrganisationId maker, String party, String productId) {
+    SupplyConsentNames of(OrganisationId maker, PartyId party, ProductId productId) {
         Party supplier = organisationDirectory.partyById(party).orElseThrow();
         Product product = productCatalogue.find(maker, productId).orElseThrow();
         return new SupplyConsentNames(

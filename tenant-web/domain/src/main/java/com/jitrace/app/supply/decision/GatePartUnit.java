@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.decision;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.entry.EventGoods;
@@ -29,7 +30,7 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
      * @param ref of their batch of codes
      * @param reasons at least one, in the order of {@link GateRefusalReason}
      */
-    public record FaultyRange(String ref, IndexSpan span, List<GateRefusalReason> reasons) {
+    public record FaultyRange(BatchRef ref, IndexSpan span, List<GateRefusalReason> reasons) {
         public FaultyRange {
             reasons = List.copyOf(reasons);
         }
@@ -68,7 +69,7 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
                                 .with(
                                         "reasons",
                                         some.reasons().stream().map(Enum::name).collect(Collectors.joining(" ")))
-                                .with("ref", some.ref()))
+                                .with("ref", some.ref().value()))
                         .toList()));
     }
 
@@ -78,7 +79,7 @@ public record GatePartUnit(String id, int parts, List<FaultyRange> troubles) imp
         for (Json one : ((Json.Array) object.get(LIST).orElseThrow()).values()) {
             CanonicalJson some = (CanonicalJson) one;
             troubles.add(new FaultyRange(
-                    some.text("ref"),
+                    new BatchRef(some.text("ref")),
                     new IndexSpan((int) some.whole("first"), (int) some.whole("last")),
                     Arrays.stream(some.text("reasons").split(" "))
                             .map(GateRefusalReason::valueOf)

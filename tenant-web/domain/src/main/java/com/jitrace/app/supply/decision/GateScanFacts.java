@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.decision;
 
+import com.jitrace.app.identifier.ProductId;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public sealed interface GateScanFacts {
      * @param authorisedThen whether its maker was authorised at the block of the commission
      * @param authorisedNow whether its maker and its sender are authorised now
      */
-    record Known(String product, Whereabouts where, boolean authorisedThen, boolean authorisedNow, Warnings warnings)
+    record Known(ProductId product, Whereabouts where, boolean authorisedThen, boolean authorisedNow, Warnings warnings)
             implements GateScanFacts {
         /** The same part at another place. */
         public Known at(Whereabouts place) {

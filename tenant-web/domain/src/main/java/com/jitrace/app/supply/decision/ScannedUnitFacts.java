@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.decision;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
  */
 public record ScannedUnitFacts(String id, GateScanFacts.Whereabouts where, List<Stretch> parts) {
     /** Neighbouring parts of one batch of codes. */
-    public record Stretch(String ref, IndexSpan span, GateScanFacts facts) {
+    public record Stretch(BatchRef ref, IndexSpan span, GateScanFacts facts) {
         int count() {
             return span.count();
         }

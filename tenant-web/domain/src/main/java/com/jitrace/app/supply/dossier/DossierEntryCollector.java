@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.dossier;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceNode;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -33,7 +34,7 @@ class DossierEntryCollector {
                 leaves.add(node.out().leaf());
             }
             if (node.content() instanceof TraceNode.Items items) {
-                String ref = items.items().ref();
+                BatchRef ref = items.items().ref();
                 leaves.addAll(readModelQueries.leavesOf(ref, items.items().span()));
                 Optional<CertifiedBatch> batch = readModelQueries.batch(ref);
                 batch.map(CertifiedBatch::leafIndex).ifPresent(leaves::add);

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -24,7 +25,7 @@ public class GateExpectedPartNumber {
         return id.gateId();
     }
 
-    String productId() {
-        return id.productId();
+    ProductId productId() {
+        return new ProductId(id.productId());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import java.util.Set;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Set;
  * @param products part numbers (product ids) that this gate expects
  * @param elsewhere part numbers that only other gates of the organisation expect
  */
-public record GatePartNumberCoverage(Set<String> products, Set<String> elsewhere) {
+public record GatePartNumberCoverage(Set<ProductId> products, Set<ProductId> elsewhere) {
     public GatePartNumberCoverage {
         products = Set.copyOf(products);
         elsewhere = Set.copyOf(elsewhere);

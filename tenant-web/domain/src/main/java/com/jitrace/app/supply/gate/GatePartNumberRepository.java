@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -33,14 +34,14 @@ public class GatePartNumberRepository {
                 .stream()
                 .map(PartAtGate::part)
                 .toList();
-        Set<String> here = new HashSet<>();
-        Set<String> others = new HashSet<>();
+        Set<ProductId> here = new HashSet<>();
+        Set<ProductId> others = new HashSet<>();
         all.forEach(part -> (part.gateId().equals(gate) ? here : others).add(part.productId()));
         return new GatePartNumberCoverage(here, others);
     }
 
     /** The part numbers of a gate, even if it is closed. */
-    public List<String> of(String gate) {
+    public List<ProductId> of(String gate) {
         return session
                 .createQuery(
                         "from GateExpectedPartNumber p where p.id.gateId = :gate order by p.id.productId",
@@ -63,13 +64,13 @@ public class GatePartNumberRepository {
     }
 
     /** Makes these the gate's part numbers. */
-    public void replace(String gate, Set<String> products) {
+    public void replace(String gate, Set<ProductId> products) {
         session.flush();
         Sql.of("DELETE FROM receiving_gate_part WHERE gate_id = ?", gate).execute(session);
         Sql.insert(
                 session,
                 "INSERT INTO receiving_gate_part (gate_id, product_id)",
-                products.stream().map(product -> List.of(gate, product)).toList(),
+                products.stream().map(product -> List.of(gate, product.value())).toList(),
                 "");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import java.util.Set;
 
 /**
@@ -10,7 +11,8 @@ import java.util.Set;
  * @param site up to 80 characters
  * @param products part numbers that it expects, by product id
  */
-public record GateSettingsInput(String name, String region, String site, Set<String> products, SamplingPlan sampling) {
+public record GateSettingsInput(
+        String name, String region, String site, Set<ProductId> products, SamplingPlan sampling) {
     public static final int TEXT_CHARACTERS_MAX = 80;
     public static final int PRODUCTS_MAX = 1_000;
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -15,7 +16,7 @@ public class LotSamplingPlanRepository {
     private static final String READ =
             "SELECT product_id, sample_size, acceptance_number, inspection_level, aql FROM part_sampling_plan";
 
-    private record Row(String productId, int sampleSize, int acceptanceNumber, String inspectionLevel, String aql) {
+    private record Row(ProductId productId, int sampleSize, int acceptanceNumber, String inspectionLevel, String aql) {
         LotSamplingPlan plan() {
             return aql.isEmpty()
                     ? new LotSamplingPlan.Fixed(sampleSize, acceptanceNumber)
@@ -30,18 +31,18 @@ public class LotSamplingPlanRepository {
         this.session = session;
     }
 
-    public Optional<LotSamplingPlan> find(String product) {
+    public Optional<LotSamplingPlan> find(ProductId product) {
         return Sql.of(READ + " WHERE product_id = ?", product)
                 .first(session, Row.class)
                 .map(Row::plan);
     }
 
     /** By product id. */
-    public Map<String, LotSamplingPlan> all() {
+    public Map<ProductId, LotSamplingPlan> all() {
         return Sql.of(READ).list(session, Row.class).stream().collect(Collectors.toMap(Row::productId, Row::plan));
     }
 
-    public void store(String product, LotSamplingPlan plan) {
+    public void store(ProductId product, LotSamplingPlan plan) {
         List<Object> values = switch (plan) {
             case LotSamplingPlan.Fixed fixed -> List.of(product, fixed.sampleSize(), fixed.acceptanceNumber(), "", "");
             case AqlSamplingPlan standard ->
@@ -53,7 +54,7 @@ public class LotSamplingPlanRepository {
                 .execute(session);
     }
 
-    public void remove(String product) {
+    public void remove(ProductId product) {
         Sql.of("DELETE FROM part_sampling_plan WHERE product_id = ?", product).execute(session);
     }
 }

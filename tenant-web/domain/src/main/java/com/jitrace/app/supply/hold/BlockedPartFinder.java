@@ -4,6 +4,8 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -32,7 +34,7 @@ public final class BlockedPartFinder {
     private final PartHoldRepository partHoldRepository;
     private final UnitRepository unitRepository;
     private final SupplierLotRepository supplierLotRepository;
-    private final Map<String, List<PartHold.Target>> holds = new HashMap<>();
+    private final Map<BatchRef, List<PartHold.Target>> holds = new HashMap<>();
 
     public BlockedPartFinder(
             PartQueries partQueries,
@@ -56,7 +58,7 @@ public final class BlockedPartFinder {
      *
      * @param region where it is today, or "" for each item's last place
      */
-    public PartUsabilityCheck obstacles(String product, String ref, IndexSpan items, long now, String region) {
+    public PartUsabilityCheck obstacles(ProductId product, BatchRef ref, IndexSpan items, long now, String region) {
         return new PartUsabilityCheck(
                 this,
                 new ItemsWithBlockedPartsFinder(partQueries, readModelQueries, this).inside(ref, items),
@@ -82,27 +84,27 @@ public final class BlockedPartFinder {
     }
 
     /** False when no run of the batch needs to be read. */
-    public boolean mayConcern(String product, String ref) {
+    public boolean mayConcern(ProductId product, BatchRef ref) {
         return !holds(ref).isEmpty()
                 || recalls.stream()
                         .map(CertifiedRecall::target)
                         .anyMatch(one -> Set.of("lot", "unit").contains(one.scope())
-                                || one.target().equals(ref)
-                                || one.target().equals(product));
+                                || one.target().equals(ref.value())
+                                || one.target().equals(product.value()));
     }
 
     /** Bit 0 is the run's first item. */
-    public BitSet held(String ref, ItemStateRun run) {
+    public BitSet held(BatchRef ref, ItemStateRun run) {
         BitSet bits = new BitSet();
         holds(ref).stream()
-                .filter(hold -> hold.target().equals(ref)
+                .filter(hold -> hold.target().equals(ref.value())
                         || hold.target().equals(run.state().lot()))
                 .forEach(hold -> set(bits, run, hold.first(), hold.last()));
         return bits;
     }
 
     /** Bit 0 is the run's first item. */
-    public BitSet recalled(String product, String ref, ItemStateRun run) {
+    public BitSet recalled(ProductId product, BatchRef ref, ItemStateRun run) {
         List<String> units = unitRepository.around(run.state().unit()).stream()
                 .map(PackedUnit::id)
                 .toList();
@@ -116,7 +118,7 @@ public final class BlockedPartFinder {
     }
 
     /** Held or recalled. */
-    public BitSet either(String product, String ref, ItemStateRun run) {
+    public BitSet either(ProductId product, BatchRef ref, ItemStateRun run) {
         BitSet bits = held(ref, run);
         bits.or(recalled(product, ref, run));
         return bits;
@@ -124,17 +126,17 @@ public final class BlockedPartFinder {
 
     /** For pieces without codes. */
     public boolean isHeld(String lot) {
-        return holds("").stream().anyMatch(hold -> hold.target().equals(lot));
+        return holds(BatchRef.NONE).stream().anyMatch(hold -> hold.target().equals(lot));
     }
 
     /** For pieces without codes. */
-    boolean isRecalled(String product, String lot) {
+    boolean isRecalled(ProductId product, String lot) {
         return recalls.stream()
                 .map(recall -> recall.target().target())
-                .anyMatch(target -> target.equals(lot) || target.equals(product));
+                .anyMatch(target -> target.equals(lot) || target.equals(product.value()));
     }
 
-    private List<PartHold.Target> holds(String ref) {
+    private List<PartHold.Target> holds(BatchRef ref) {
         return holds.computeIfAbsent(ref, partHoldRepository::targets);
     }
 

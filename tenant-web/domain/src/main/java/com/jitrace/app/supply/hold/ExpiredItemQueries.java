@@ -4,6 +4,8 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemQueries;
@@ -64,7 +66,7 @@ class ExpiredItemQueries {
     }
 
     /** The items in stock of these batches that are expired on this day, by their last day. Products without an expired lot cost no query. */
-    Map<String, ItemSet> among(Set<String> refs, Set<String> products, LocalDate day) {
+    Map<String, ItemSet> among(Set<BatchRef> refs, Set<ProductId> products, LocalDate day) {
         Map<String, ItemSet> byDay = Collections.disjoint(supplierLotRepository.datedProducts(), products)
                 ? new TreeMap<>()
                 : ofSuppliersLots(Sql.of("r.ref IN (?)", refs), state -> day);
@@ -85,7 +87,7 @@ class ExpiredItemQueries {
     private Map<String, ItemSet> ofSuppliersLots(Sql runs, Function<ItemState, LocalDate> today) {
         Map<String, List<ItemNumberRange>> expired = new HashMap<>();
         for (ItemRun row : itemRunRepository.unmarkedWhere(Sql.of("? AND r.status = 'released'", runs))) {
-            String product = codeBatchRepository.productOf(row.ref()).orElse("");
+            ProductId product = codeBatchRepository.productOf(row.ref()).orElse(ProductId.NONE);
             supplierLotRepository.among(product, row.ref(), row.run().span()).stream()
                     .filter(lot -> lot.days().isExpiredOn(today.apply(row.run().state())))
                     .forEach(lot -> expired.computeIfAbsent(
@@ -98,7 +100,7 @@ class ExpiredItemQueries {
         return byDay;
     }
 
-    private ItemSet expiringOn(String last, Set<String> refs) {
+    private ItemSet expiringOn(String last, Set<BatchRef> refs) {
         Sql condition = Sql.of(
                 "r.ref IN (?) AND r.status = 'released' AND r.lot IN (SELECT id FROM production_lot WHERE expires_on = ?)",
                 refs,
@@ -112,7 +114,7 @@ class ExpiredItemQueries {
      * The stock of the lots that expired last, judged like a verdict by the day at its last place. A batch that has expired as a whole is given whole,
      * with its sold items.
      */
-    Map<String, BitSet> inStock(Instant now) {
+    Map<BatchRef, BitSet> inStock(Instant now) {
         Map<String, LocalDate> lastDays = Sql.of(
                         "SELECT l.id, l.expires_on FROM production_lot l WHERE ? ORDER BY l.expires_on DESC, l.id LIMIT ?",
                         isExpiredOn(LocalDate.ofInstant(now, FIRST_ZONE)),
@@ -120,11 +122,11 @@ class ExpiredItemQueries {
                 .list(session, row -> Map.entry(row.getString("id"), LocalDate.parse(row.getString("expires_on"))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        Map<String, BitSet> stock = partsInStock(now);
+        Map<BatchRef, BitSet> stock = partsInStock(now);
         if (lastDays.isEmpty()) {
             return stock;
         }
-        Map<String, Long> expired = new HashMap<>();
+        Map<BatchRef, Long> expired = new HashMap<>();
         itemRangeQueries.ofLots(lastDays.keySet(), range -> {
             IndexSpan items = range.items();
             if (TimeZones.day(now.toEpochMilli(), range.region())
@@ -143,9 +145,9 @@ class ExpiredItemQueries {
         return stock;
     }
 
-    private Map<String, BitSet> partsInStock(Instant now) {
-        Map<String, BitSet> stock = new TreeMap<>();
-        Set<String> products = supplierLotRepository.datedProducts();
+    private Map<BatchRef, BitSet> partsInStock(Instant now) {
+        Map<BatchRef, BitSet> stock = new TreeMap<>();
+        Set<ProductId> products = supplierLotRepository.datedProducts();
         if (!products.isEmpty()) {
             ItemSet parts = ofSuppliersLots(
                             Sql.of("r.ref IN (SELECT ref FROM code_batch WHERE product_id IN (?))", products),

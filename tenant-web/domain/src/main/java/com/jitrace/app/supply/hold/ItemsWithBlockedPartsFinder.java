@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -51,12 +53,12 @@ public final class ItemsWithBlockedPartsFinder {
         this(partQueries, readModelQueries, blockedPartsFactory.create(readModelQueries));
     }
 
-    public Found inside(String ref, IndexSpan items) {
+    public Found inside(BatchRef ref, IndexSpan items) {
         return inside(ref, items, LEVELS_MAX);
     }
 
     /** Those that must stay where they are. Recalled items are left out: they cannot be sold anyway, and must be able to travel back. */
-    public BitSet among(String ref, IndexSpan items) {
+    public BitSet among(BatchRef ref, IndexSpan items) {
         Found inside = inside(ref, items);
         BitSet found = inside.held();
         found.or(inside.recalled());
@@ -75,7 +77,7 @@ public final class ItemsWithBlockedPartsFinder {
         ItemSet found = ItemSet.NONE;
         ItemSet level = directlyAround(parts)
                 .or(ItemSet.of(partQueries.itemsWithPiecesOf(lotsAndProducts).stream()
-                        .map(item -> new ItemNumberRange(item.batch(), item.index(), item.index()))
+                        .map(item -> new ItemNumberRange(new BatchRef(item.batch()), item.index(), item.index()))
                         .toList()));
         for (int depth = 0; depth < LEVELS_MAX && !level.isEmpty(); depth++) {
             found = found.or(level);
@@ -85,8 +87,8 @@ public final class ItemsWithBlockedPartsFinder {
     }
 
     private ItemSet directlyAround(ItemSet parts) {
-        Map<String, BitSet> items = new HashMap<>();
-        for (String ref : parts.refs()) {
+        Map<BatchRef, BitSet> items = new HashMap<>();
+        for (BatchRef ref : parts.refs()) {
             BitSet indices = parts.indices(ref);
             partQueries.insideNow(ref, indices, (first, last, itemRef, item) -> {
                 if (!indices.get(first, last + 1).isEmpty()) {
@@ -97,7 +99,7 @@ public final class ItemsWithBlockedPartsFinder {
         return ItemSet.of(items);
     }
 
-    private Found inside(String ref, IndexSpan items, int levels) {
+    private Found inside(BatchRef ref, IndexSpan items, int levels) {
         Found found = new Found(new BitSet(), new BitSet());
 
         if (levels == 0 || !partQueries.hasContents(ref)) {
@@ -117,10 +119,10 @@ public final class ItemsWithBlockedPartsFinder {
     }
 
     /** The items that are held or recalled themselves. */
-    public Found own(String ref, IndexSpan span) {
+    public Found own(BatchRef ref, IndexSpan span) {
         Found found = new Found(new BitSet(), new BitSet());
-        String product =
-                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        ProductId product =
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse(ProductId.NONE);
         if (blocked.mayConcern(product, ref)) {
             for (ItemStateRun run : ItemStateRun.within(
                     readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last())) {

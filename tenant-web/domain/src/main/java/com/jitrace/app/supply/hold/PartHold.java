@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -28,8 +29,8 @@ public class PartHold {
             return new Target(LOT, lot, 0, Integer.MAX_VALUE);
         }
 
-        public static Target ofItems(String ref, int first, int last) {
-            return new Target(ITEMS, ref, first, last);
+        public static Target ofItems(BatchRef ref, int first, int last) {
+            return new Target(ITEMS, ref.value(), first, last);
         }
     }
 

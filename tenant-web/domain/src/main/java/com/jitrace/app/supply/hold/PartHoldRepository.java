@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.hold;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import java.util.ArrayList;
@@ -18,8 +19,8 @@ public interface PartHoldRepository {
     Session session();
 
     /** Holds in force on some of the items first…last of a batch, or on this lot ("" = none). */
-    default List<PartHold> on(String lot, String ref, int first, int last) {
-        return inForceOn(lot.isEmpty() ? "-" : lot, ref, first, last)
+    default List<PartHold> on(String lot, BatchRef ref, int first, int last) {
+        return inForceOn(lot.isEmpty() ? "-" : lot, ref.value(), first, last)
                 .setMaxResults(ROWS_MAX)
                 .list();
     }
@@ -37,15 +38,15 @@ public interface PartHoldRepository {
     SelectionQuery<PartHold> newestInForce();
 
     /** Also the lifted ones, oldest first. */
-    default List<PartHold> everOn(String lot, String ref, int index) {
-        return covering(lot, ref, index).setMaxResults(ROWS_MAX).list();
+    default List<PartHold> everOn(String lot, BatchRef ref, int index) {
+        return covering(lot, ref.value(), index).setMaxResults(ROWS_MAX).list();
     }
 
     @HQL("from PartHold where target in (:lot, :ref) and :item between firstIndex and lastIndex order by placedAt")
     SelectionQuery<PartHold> covering(String lot, String ref, int item);
 
     /** What is held of this batch, and every held lot; without a limit, because a missed hold would let a part in. */
-    default List<PartHold.Target> targets(String ref) {
+    default List<PartHold.Target> targets(BatchRef ref) {
         return targets(Sql.of("scope = 'lot' OR target = ?", ref));
     }
 

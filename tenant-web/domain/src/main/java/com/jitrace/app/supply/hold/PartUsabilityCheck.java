@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.geo.TimeZones;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import java.time.LocalDate;
@@ -30,8 +32,8 @@ public final class PartUsabilityCheck {
     private final BlockedPartFinder blocked;
     private final ItemsWithBlockedPartsFinder.Found contents;
     private final List<SupplierLotRepository.DatedParts> supplierLots;
-    private final String product;
-    private final String ref;
+    private final ProductId product;
+    private final BatchRef ref;
     private final long now;
     private final String region;
     private final Map<ItemStateRun, OfRun> runs = new HashMap<>();
@@ -40,8 +42,8 @@ public final class PartUsabilityCheck {
             BlockedPartFinder blocked,
             ItemsWithBlockedPartsFinder.Found contents,
             List<SupplierLotRepository.DatedParts> supplierLots,
-            String product,
-            String ref,
+            ProductId product,
+            BatchRef ref,
             long now,
             String region) {
         this.blocked = blocked;

@@ -7,6 +7,8 @@ import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
@@ -57,18 +59,20 @@ public class StoppedGoodsFinder implements StoppedGoods {
      * @param lost by batch
      */
     public record InForce(
-            Map<String, List<PartHold.Target>> holds, Set<String> heldLotProducts, Map<String, List<IndexSpan>> lost) {
+            Map<String, List<PartHold.Target>> holds,
+            Set<ProductId> heldLotProducts,
+            Map<BatchRef, List<IndexSpan>> lost) {
 
         int size() {
             return holds.values().stream().mapToInt(List::size).sum()
                     + lost.values().stream().mapToInt(List::size).sum();
         }
 
-        boolean mayHold(String ref, Set<String> products) {
-            return holds.containsKey(ref) || !Collections.disjoint(heldLotProducts, products);
+        boolean mayHold(BatchRef ref, Set<ProductId> products) {
+            return holds.containsKey(ref.value()) || !Collections.disjoint(heldLotProducts, products);
         }
 
-        BitSet lostOf(String ref) {
+        BitSet lostOf(BatchRef ref) {
             BitSet items = new BitSet();
             lost.getOrDefault(ref, List.of()).forEach(span -> items.set(span.first(), span.last() + 1));
             return items;
@@ -118,8 +122,9 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     @Override
-    public List<MovementObstacle> among(List<BatchItems> items, Set<String> products, Optional<LocalDate> saleDay) {
-        Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
+    public List<MovementObstacle> among(List<BatchItems> items, Set<ProductId> products, Optional<LocalDate> saleDay) {
+        Set<BatchRef> refs =
+                items.stream().map(BatchItems::batch).map(BatchRef::new).collect(Collectors.toSet());
         List<MovementObstacle> found = new ArrayList<>();
         if (!refs.isEmpty() && recallCache.anyInForce(products, refs)) {
             found.addAll(recalled(items));
@@ -133,13 +138,13 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     @Override
-    public Map<String, BitSet> apartFromRecalls(List<String> batches) {
-        Map<String, BitSet> stopped = new HashMap<>();
+    public Map<BatchRef, BitSet> apartFromRecalls(List<BatchRef> batches) {
+        Map<BatchRef, BitSet> stopped = new HashMap<>();
         if (inForce().size() > 0 || recallCache.anyInForce(Set.of(), Set.of())) {
             batches.stream()
                     .flatMap(ref -> readModelQueries.batch(ref).stream())
                     .flatMap(batch -> lostHeldOrBlocked(
-                            List.of(new BatchItems(batch.ref(), IndexRanges.of(0, batch.count() - 1))),
+                            List.of(new BatchItems(batch.ref().value(), IndexRanges.of(0, batch.count() - 1))),
                             Set.of(batch.productId()))
                             .stream())
                     .map(MovementObstacle::goods)
@@ -154,11 +159,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
         return recalledItemFinder
                 .among(items.stream()
                         .map(some -> new RecalledItemFinder.Hull(
-                                some.batch(),
+                                new BatchRef(some.batch()),
                                 readModelQueries
-                                        .batch(some.batch())
+                                        .batch(new BatchRef(some.batch()))
                                         .map(CertifiedBatch::productId)
-                                        .orElse(""),
+                                        .orElse(ProductId.NONE),
                                 hull(some)))
                         .toList())
                 .stream()
@@ -175,11 +180,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
                 .toList();
     }
 
-    private List<MovementObstacle> lostHeldOrBlocked(List<BatchItems> items, Set<String> products) {
+    private List<MovementObstacle> lostHeldOrBlocked(List<BatchItems> items, Set<ProductId> products) {
         InForce stops = inForce();
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
-            String ref = some.batch();
+            BatchRef ref = new BatchRef(some.batch());
             IndexSpan hull = hull(some);
             BitSet lost = stops.lostOf(ref);
             BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
@@ -197,16 +202,17 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     /** @param state of the item; its recalls are those up to that cursor, which a proof must match */
-    public OfItem of(String ref, int index, String product, ReadModelQueries.StateAtCursor state) {
+    public OfItem of(BatchRef ref, int index, ProductId product, ReadModelQueries.StateAtCursor state) {
         return new OfItem(
                 recallCache.ofItem(product, ref, index, state),
-                lostHeldOrBlocked(List.of(new BatchItems(ref, IndexRanges.of(index, index))), Set.of(product)).stream()
+                lostHeldOrBlocked(List.of(new BatchItems(ref.value(), IndexRanges.of(index, index))), Set.of(product))
+                        .stream()
                         .map(MovementObstacle::why)
                         .findFirst());
     }
 
     /** All items of these batches that are recalled, held, lost or stolen, or that contain a held or recalled part. */
-    public ItemSet all(Set<String> batches, InForce stops) {
+    public ItemSet all(Set<BatchRef> batches, InForce stops) {
         ItemSet blocked =
                 ItemSet.of(recalledItemQueries.of(List.copyOf(batches))).or(held(stops));
         Set<String> targets = Stream.concat(
@@ -225,17 +231,17 @@ public class StoppedGoodsFinder implements StoppedGoods {
     }
 
     /** The expired items that may be on a shelf, by batch. */
-    public Map<String, BitSet> expired(Instant now) {
+    public Map<BatchRef, BitSet> expired(Instant now) {
         return expiredItemQueries.inStock(now);
     }
 
     private ItemSet held(InForce stops) {
-        Set<String> refs = new TreeSet<>();
+        Set<BatchRef> refs = new TreeSet<>();
         stops.holds().forEach((target, holds) -> {
             if (holds.getFirst().scope().equals(PartHold.LOT)) {
                 partQueries.itemsOf(target).forEach(row -> refs.add(row.ref()));
             } else {
-                refs.add(target);
+                refs.add(new BatchRef(target));
             }
         });
         return refs.stream()
@@ -258,11 +264,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
     }
 
-    private BitSet held(String ref, IndexSpan items) {
+    private BitSet held(BatchRef ref, IndexSpan items) {
         return blockedContentsFactory.create(readModelQueries).own(ref, items).held();
     }
 
-    private boolean mayHaveBlockedParts(InForce stops, String ref) {
+    private boolean mayHaveBlockedParts(InForce stops, BatchRef ref) {
         return (!stops.holds().isEmpty() || recallCache.anyInForce(Set.of(), Set.of()))
                 && cache.get(PartQueries.HAS_CONTENTS, List.of(ref), () -> partQueries.hasContents(ref));
     }
@@ -271,7 +277,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         if (stopped.isEmpty()) {
             return List.of();
         }
-        return goods(ItemSet.of(named.batch(), stopped).and(ItemSet.ofItems(List.of(named))))
+        return goods(ItemSet.of(new BatchRef(named.batch()), stopped).and(ItemSet.ofItems(List.of(named))))
                 .map(some -> MovementObstacle.of(why, some, ""))
                 .toList();
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.hold;
 
 import com.jitrace.app.goods.movement.StoppedSale;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -38,7 +40,7 @@ public class StoppedSaleRepository {
                 .execute(session);
     }
 
-    public List<StoppedSale> of(String seller, String ref) {
+    public List<StoppedSale> of(PartyId seller, BatchRef ref) {
         return newestFirst(Sql.of("ref = ? AND seller = ?", ref, seller));
     }
 

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -84,7 +85,8 @@ class InterBrandSupplyCanceller {
         List<SupplyShipmentRepository.SupplyLine> lines =
                 unitOfWork.inTransaction(() -> supplyShipmentRepository.linesOf(shipment));
         ItemSet named = ItemSet.ofItems(lines.stream()
-                .map(line -> new BatchItems(line.pairs().ref(), line.pairs().items()))
+                .map(line ->
+                        new BatchItems(line.pairs().ref().value(), line.pairs().items()))
                 .toList());
         List<SelectionBrandShare> sold = shares(unitOfWork
                 .inTransaction(() -> stillSold(
@@ -178,7 +180,9 @@ class InterBrandSupplyCanceller {
     private List<SelectionBrandShare> shares(ItemSet items) {
         return items.items().stream()
                 .flatMap(some -> resolver
-                        .withoutUnits(unitOfWork.user().organisation(), new GoodsSelection.Range(some.batch(), 0, 0))
+                        .withoutUnits(
+                                unitOfWork.user().organisation(),
+                                new GoodsSelection.Range(new BatchRef(some.batch()), 0, 0))
                         .shares()
                         .getFirst()
                         .with(List.of(some))

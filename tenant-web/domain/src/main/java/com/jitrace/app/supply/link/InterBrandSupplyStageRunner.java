@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -91,7 +92,7 @@ class InterBrandSupplyStageRunner {
 
     /** The codes leave here, so the rights are checked once more. */
     private Optional<MovementRefusal> link(SupplyShipment shipment, Party supplier, List<StandInItemMapping> all) {
-        List<String> batches = all.stream().map(StandInItemMapping::ref).toList();
+        List<BatchRef> batches = all.stream().map(StandInItemMapping::ref).toList();
         return permissions
                 .partnershipRefusal(supplier)
                 .or(() ->
@@ -106,7 +107,7 @@ class InterBrandSupplyStageRunner {
     /** Until the items are linked, their sale can be corrected like any other. */
     private Optional<MovementRefusal> takenBack(List<StandInItemMapping> all) {
         ItemSet items = ItemSet.ofItems(all.stream()
-                .map(pairs -> new BatchItems(pairs.ref(), pairs.items()))
+                .map(pairs -> new BatchItems(pairs.ref().value(), pairs.items()))
                 .toList());
         return unitOfWork
                                 .inTransaction(() -> interBrandSupplyCanceller.stillSold(items))
@@ -118,7 +119,7 @@ class InterBrandSupplyStageRunner {
 
     private Optional<MovementRefusal> nameStandIns(
             SupplyShipment shipment, List<SupplyShipmentRepository.SupplyLine> lines) {
-        List<String> unused = Stream.generate(batchRefGenerator::unusedRef)
+        List<BatchRef> unused = Stream.generate(batchRefGenerator::unusedRef)
                 .distinct()
                 .limit(lines.size())
                 .toList();

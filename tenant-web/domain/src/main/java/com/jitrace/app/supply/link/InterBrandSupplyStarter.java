@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AuthorisationChooser;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
@@ -76,7 +77,9 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
         List<MovementRefusal> refusals = new ArrayList<>();
         items.stream()
                 .collect(Collectors.groupingBy(
-                        some -> supplierItemReader.printedGtin(some.batch()), TreeMap::new, Collectors.toList()))
+                        some -> supplierItemReader.printedGtin(new BatchRef(some.batch())),
+                        TreeMap::new,
+                        Collectors.toList()))
                 .forEach((gtin, some) -> approvedSourceChecker
                         .refusalInOwnTransaction(supplier, gtin, ItemListJoiner.count(some))
                         .or(() -> approvedSourceChecker
@@ -101,7 +104,8 @@ class InterBrandSupplyStarter implements ManufacturerSupplyPort {
         // a maker is asked only about goods that the customer would take
         return refusals.isEmpty()
                 ? permissions.consentRefusals(
-                        supplier, items.stream().map(BatchItems::batch).toList())
+                        supplier,
+                        items.stream().map(BatchItems::batch).map(BatchRef::new).toList())
                 : refusals;
     }
 

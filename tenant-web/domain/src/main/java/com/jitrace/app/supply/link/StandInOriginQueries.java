@@ -2,6 +2,8 @@ package com.jitrace.app.supply.link;
 
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -21,13 +23,14 @@ class StandInOriginQueries {
     }
 
     /** The partner that brought the labels of this batch, if any did. */
-    Optional<String> supplierOf(String ref) {
+    Optional<PartyId> supplierOf(BatchRef ref) {
         return serials.adoption(ref).map(SerialAdoption::party).filter(party -> !party.isEmpty());
     }
 
     /** The batch for whose items this one stands in. */
-    Optional<String> originalOf(String standInRef) {
+    Optional<BatchRef> originalOf(BatchRef standInRef) {
         return Sql.of("SELECT ref FROM supply_line WHERE stand_in_ref = ?", standInRef).texts(session).stream()
+                .map(BatchRef::new)
                 .findFirst();
     }
 }

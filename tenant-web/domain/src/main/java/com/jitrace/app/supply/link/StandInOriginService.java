@@ -3,6 +3,9 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.supplied.StandInPairingRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -22,9 +25,9 @@ public class StandInOriginService {
      *
      * @param party the sender's at the customer
      */
-    public record SuppliedItems(String party, IssuedBatch batch, BitSet items) {}
+    public record SuppliedItems(PartyId party, IssuedBatch batch, BitSet items) {}
 
-    private record Origin(String party, IssuedBatch batch) {}
+    private record Origin(PartyId party, IssuedBatch batch) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -47,7 +50,7 @@ public class StandInOriginService {
     }
 
     /** This batch and, for bought goods, that of each brand before; the first maker's comes last. */
-    public List<IssuedBatch> withOriginals(String ref) {
+    public List<IssuedBatch> withOriginals(BatchRef ref) {
         return Stream.iterate(
                         codeLookup.findBatch(ref),
                         Optional::isPresent,
@@ -57,7 +60,7 @@ public class StandInOriginService {
     }
 
     /** Whether goods of this batch's product that this party has supplied were, in some tier, of the other product. */
-    boolean hasSupplied(String party, IssuedBatch batch, String originalProductId) {
+    boolean hasSupplied(PartyId party, IssuedBatch batch, ProductId originalProductId) {
         return databases
                 .readOnly(batch.brand(), () -> standInPairingRepository.standingBatches(party, batch.productId()))
                 .stream()
@@ -67,7 +70,7 @@ public class StandInOriginService {
 
     /** Whether the customer still has a stand-in for any of these items from a supply that was voided. */
     boolean wereVoided(BatchItems items, OrganisationId customer) {
-        return codeLookup.findBatch(items.batch()).stream()
+        return codeLookup.findBatch(new BatchRef(items.batch())).stream()
                 .flatMap(batch ->
                         databases
                                 .readOnly(batch.brand(), () -> standInPairingRepository.voidedSuppliers(items))
@@ -77,7 +80,7 @@ public class StandInOriginService {
     }
 
     /** The originals of these items in each tier, as far as their supplies stand; none for items that are no stand-ins. */
-    public List<SuppliedItems> originalsOf(String ref, BitSet items) {
+    public List<SuppliedItems> originalsOf(BatchRef ref, BitSet items) {
         return Stream.iterate(
                         directOriginalsOf(ref, items),
                         Optional::isPresent,
@@ -87,7 +90,7 @@ public class StandInOriginService {
                 .toList();
     }
 
-    private Optional<SuppliedItems> directOriginalsOf(String ref, BitSet standIns) {
+    private Optional<SuppliedItems> directOriginalsOf(BatchRef ref, BitSet standIns) {
         return codeLookup
                 .findBatch(ref)
                 .flatMap(this::origin)

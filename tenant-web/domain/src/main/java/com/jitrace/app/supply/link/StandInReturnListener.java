@@ -79,7 +79,7 @@ class StandInReturnListener implements DomainEventListener {
         for (SupplyShipmentRepository.SupplyLine line :
                 databases.readOnly(sender, () -> supplyShipmentRepository.ofStandIns(moved.refs()))) {
             SupplyShipment shipment = databases.readOnly(sender, () -> supplyShipmentRepository.get(line.shipment()));
-            if (shipment.getParty().equals(entry.author())) {
+            if (shipment.getParty().value().equals(entry.author())) {
                 supplySenderContext.runAs(shipment, () -> {
                     interBrandSupplyCanceller.takeBack(
                             shipment, line, moved, entry.act().equals(AuthorisableAct.RECEIVE.written()));

@@ -63,7 +63,7 @@ final class StandInUnitCreator {
 
     private static List<ItemValueMap.Part<String>> unitsAtSale(
             ItemEventRepository itemEventRepository, StandInItemMapping pairs) {
-        BatchItems items = new BatchItems(pairs.ref(), pairs.items());
+        BatchItems items = new BatchItems(pairs.ref().value(), pairs.items());
         ItemValueMap<String> units = new ItemValueMap<>("");
         itemEventRepository.near(pairs.ref(), ItemStateRun.spansOf(items), Long.MAX_VALUE).stream()
                 .filter(step -> step.act().equals(AuthorisableAct.SELL.written()))

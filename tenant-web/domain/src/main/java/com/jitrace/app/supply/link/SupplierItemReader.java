@@ -10,6 +10,7 @@ import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.store.SerialIndex;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.ItemsWithBlockedPartsFinder;
@@ -65,12 +66,12 @@ class SupplierItemReader {
         this.partRepository = partRepository;
     }
 
-    IssuedBatch batch(String ref) {
+    IssuedBatch batch(BatchRef ref) {
         return itemCodeAccessService.findBatch(ref).orElseThrow();
     }
 
     /** Bought goods that are sold on keep their maker's. */
-    String printedGtin(String ref) {
+    String printedGtin(BatchRef ref) {
         return databases
                 .readOnly(batch(ref).brand(), () -> serials.adoption(ref))
                 .map(SerialAdoption::gtin)
@@ -79,13 +80,13 @@ class SupplierItemReader {
 
     ItemSet held(BatchItems items) {
         return ItemSet.of(
-                        items.batch(),
+                        new BatchRef(items.batch()),
                         databases.readOnly(
-                                batch(items.batch()).brand(),
+                                batch(new BatchRef(items.batch())).brand(),
                                 () -> blockedContentsFactory
                                         .create(readModelQueries)
                                         .own(
-                                                items.batch(),
+                                                new BatchRef(items.batch()),
                                                 new IndexSpan(
                                                         items.ranges()
                                                                 .ranges()
@@ -138,7 +139,7 @@ class SupplierItemReader {
         });
     }
 
-    private List<MakersData> data(String ref, int first, int last) {
+    private List<MakersData> data(BatchRef ref, int first, int last) {
         List<MakersData> all = new ArrayList<>();
         for (ItemStateRun run : ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last)) {
             all.addAll(Collections.nCopies(

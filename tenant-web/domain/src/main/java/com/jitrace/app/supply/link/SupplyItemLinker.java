@@ -70,7 +70,8 @@ class SupplyItemLinker {
                 all.stream()
                         .map(pairs -> supplierItemReader.labels(supplier.tenant(), pairs))
                         .toList(),
-                () -> partHoldService.holdFor(supplier.id(), again, StandardHoldReasons.SENT_BACK_BEFORE.stored()));
+                () -> partHoldService.holdFor(
+                        supplier.id().value(), again, StandardHoldReasons.SENT_BACK_BEFORE.stored()));
     }
 
     /** The rows of the customer's outbox. */
@@ -99,7 +100,8 @@ class SupplyItemLinker {
     private void change(StandInItemMapping pairs, Consumer<SupplyLinkRepository> change) {
         databases.inTransaction(supplierItemReader.batch(pairs.ref()).brand(), () -> {
             change.accept(supplyLinkRepository);
-            eventPublisher.publish(new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref()));
+            eventPublisher.publish(
+                    new SupplyLinksChangedEvent(unitOfWork.newId(), pairs.ref().value()));
             return true;
         });
     }

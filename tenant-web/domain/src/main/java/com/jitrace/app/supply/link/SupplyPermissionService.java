@@ -3,6 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -63,7 +64,7 @@ class SupplyPermissionService {
     }
 
     /** A maker that was never asked is asked now. */
-    List<MovementRefusal> consentRefusals(Party supplier, List<String> refs) {
+    List<MovementRefusal> consentRefusals(Party supplier, List<BatchRef> refs) {
         return refs.stream()
                 .distinct()
                 .flatMap(ref -> consentRefusal(supplier, ref).stream())
@@ -72,7 +73,7 @@ class SupplyPermissionService {
     }
 
     /** Goods that are sold on carry the codes of their first maker, so each brand that had them decides. */
-    private Optional<MovementRefusal> consentRefusal(Party supplier, String ref) {
+    private Optional<MovementRefusal> consentRefusal(Party supplier, BatchRef ref) {
         List<MovementRefusal> refusals = new ArrayList<>();
         List<IssuedBatch> tiers = standInOriginService.withOriginals(ref);
         for (IssuedBatch batch : tiers) {
@@ -95,7 +96,7 @@ class SupplyPermissionService {
     }
 
     /** From now on the makers of these batches can void the supply. */
-    void noteSupply(Party supplier, List<String> refs) {
+    void noteSupply(Party supplier, List<BatchRef> refs) {
         refs.stream()
                 .distinct()
                 .map(ref -> standInOriginService.withOriginals(ref).getFirst())

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.link;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
@@ -106,7 +107,7 @@ public class SupplyShipment {
             SignedInUser sender,
             Instant now) {
         this.id = id;
-        this.party = supply.party();
+        this.party = supply.party().value();
         this.region = where.region();
         this.city = where.city();
         this.orderNumbers = String.join("\n", supply.advice().orders());
@@ -136,8 +137,8 @@ public class SupplyShipment {
         return id;
     }
 
-    public String getParty() {
-        return party;
+    public PartyId getParty() {
+        return new PartyId(party);
     }
 
     public Optional<String> getDespatchNumber() {

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.goods.supplied.StandInPairingRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.link.SupplyShipment.SupplyStage;
@@ -72,7 +73,7 @@ public interface SupplyShipmentRepository {
 
     /** The records of stand-ins repeat the numbers of the sender's own items. */
     default List<StoredPartRecord> withoutStandIns(List<StoredPartRecord> records) {
-        Set<String> standIns =
+        Set<BatchRef> standIns =
                 standInsAmong(records.stream().map(StoredPartRecord::ref).collect(Collectors.toSet()));
         return records.stream()
                 .filter(record -> !standIns.contains(record.ref()))
@@ -80,7 +81,7 @@ public interface SupplyShipmentRepository {
     }
 
     /** Those of these batches that stand in for goods of the sender. */
-    private Set<String> standInsAmong(Collection<String> refs) {
+    private Set<BatchRef> standInsAmong(Collection<BatchRef> refs) {
         return ofStandIns(refs).stream().map(line -> line.pairs().standInRef()).collect(Collectors.toSet());
     }
 
@@ -109,12 +110,12 @@ public interface SupplyShipmentRepository {
         return lines(Sql.of("shipment = ?", one.getId()));
     }
 
-    default List<SupplyLine> ofStandIns(Collection<String> refs) {
+    default List<SupplyLine> ofStandIns(Collection<BatchRef> refs) {
         return lines(Sql.of("stand_in_ref IN (?)", refs));
     }
 
     /** The lines with items of one of the sender's own batches, oldest first. */
-    default List<SupplyLine> ofBatch(String ref) {
+    default List<SupplyLine> ofBatch(BatchRef ref) {
         return lines(Sql.of("ref = ?", ref));
     }
 
@@ -122,7 +123,7 @@ public interface SupplyShipmentRepository {
         return lines(Sql.of("to_unlink"));
     }
 
-    default void nameStandIns(SupplyLine line, String ref) {
+    default void nameStandIns(SupplyLine line, BatchRef ref) {
         Sql.of("UPDATE supply_line SET stand_in_ref = ? WHERE id = ?", ref, line.id())
                 .execute(session());
     }

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.outbox.OutboxMessage;
@@ -52,7 +54,7 @@ public class AllotmentLookup {
     }
 
     /** Whether a specification that this supplier may read has the file. */
-    boolean sharesFile(String party, String product, String hash) {
+    boolean sharesFile(PartyId party, ProductId product, String hash) {
         return partAllotmentRepository.ofParty(party).stream()
                 .filter(allotment -> allotment.productId().equals(product))
                 .flatMap(allotment -> supplierAuthorisationChecker.readableVersions(allotment).stream())
@@ -112,7 +114,7 @@ public class AllotmentLookup {
     }
 
     /** The supplier's allotment for which this GTIN is approved. */
-    Optional<CodeAllotment> withSource(String party, String gtin) {
+    Optional<CodeAllotment> withSource(PartyId party, String gtin) {
         return partAllotmentRepository.ofParty(party).stream()
                 .filter(one -> one.sources().contains(gtin))
                 .findFirst();

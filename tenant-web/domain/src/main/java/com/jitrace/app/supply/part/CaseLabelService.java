@@ -4,6 +4,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -62,7 +64,7 @@ public class CaseLabelService {
     /** The cases of own parts that the supplier has, or has shipped and that are not received yet. */
     public List<PartsBoxLabel> cases() {
         OrganisationId self = unitOfWork.user().organisation();
-        List<String> parties = organisationDirectory.partyIds(self);
+        List<PartyId> parties = organisationDirectory.partyIds(self);
 
         return databases.inTransaction(self, () -> {
             List<PartRepository.BatchInCase> cases = partRepository.batchesInCases(parties, LABELS_MAX);
@@ -90,14 +92,14 @@ public class CaseLabelService {
     }
 
     /** The labels of these cases of one batch as PDF; empty when there are none. */
-    public Optional<byte[]> labels(String ref) {
+    public Optional<byte[]> labels(BatchRef ref) {
         return Optional.of(cases().stream().filter(one -> one.ref().equals(ref)).toList())
                 .filter(some -> !some.isEmpty())
                 .map(some -> LogisticLabelFormat.A4.write(
                         named(ref, some), unitOfWork.user().organisationName()));
     }
 
-    private List<LogisticUnit> named(String ref, List<PartsBoxLabel> cases) {
+    private List<LogisticUnit> named(BatchRef ref, List<PartsBoxLabel> cases) {
         SignedInUser who = unitOfWork.user();
         String gtin = codeLookup.findBatch(ref).orElseThrow().gtin().value();
         String part = supplierPartNumberService.drawn().stream()

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -23,10 +25,10 @@ public class CodeAllotment {
     @SuppressWarnings("NullAway.Init")
     protected CodeAllotment() {}
 
-    CodeAllotment(String id, String partyId, String productId) {
+    CodeAllotment(String id, PartyId partyId, ProductId productId) {
         this.id = id;
-        this.partyId = partyId;
-        this.productId = productId;
+        this.partyId = partyId.value();
+        this.productId = productId.value();
         this.grantedBy = "";
     }
 
@@ -41,12 +43,12 @@ public class CodeAllotment {
     }
 
     /** The supplier's party. */
-    public String partyId() {
-        return partyId;
+    public PartyId partyId() {
+        return new PartyId(partyId);
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     /** Most codes in total, including those already drawn. */

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
 import com.jitrace.app.organisation.notification.NotificationRecipients;
@@ -30,7 +33,7 @@ class CodeAllotmentNotifications {
                         "entry.issue",
                         EntryCertifiedEvent.class,
                         (manufacturer, issue) -> databases
-                                .readOnly(manufacturer, () -> partMakerQueries.drawerOf(issue.subject()))
+                                .readOnly(manufacturer, () -> partMakerQueries.drawerOf(new BatchRef(issue.subject())))
                                 .map(supplier -> new NotificationRecipients.AtSupplier(supplier)
                                         .get("part.ready", issue.subject(), "/console/supplies.xhtml")))
                 .on(
@@ -42,8 +45,8 @@ class CodeAllotmentNotifications {
                         CodesGrantedEvent.TYPE,
                         CodesGrantedEvent.class,
                         (manufacturer, granted) -> productCatalogue
-                                .find(manufacturer, granted.product())
-                                .map(product -> new NotificationRecipients.AtSupplier(granted.supplier())
+                                .find(manufacturer, new ProductId(granted.product()))
+                                .map(product -> new NotificationRecipients.AtSupplier(new PartyId(granted.supplier()))
                                         .get("part.granted", product.name(), "/console/supplies.xhtml")));
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -32,9 +34,9 @@ public class CodeAllotmentService {
 
     /** An allotment for the manufacturer's list. */
     public record Row(
-            String party,
+            PartyId party,
             String supplier,
-            String product,
+            ProductId product,
             String part,
             long granted,
             long drawn,
@@ -73,7 +75,7 @@ public class CodeAllotmentService {
     }
 
     /** Sets how many codes the supplier may draw in total; fewer than it has drawn already are refused. */
-    public Outcome grant(String party, String product, long codes) {
+    public Outcome grant(PartyId party, ProductId product, long codes) {
         return grant(party, product, codes, Optional.empty(), Optional.empty());
     }
 
@@ -84,7 +86,7 @@ public class CodeAllotmentService {
      * @param marks see {@link CodeAllotment#hasMarks}
      */
     public Outcome grant(
-            String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {
+            PartyId party, ProductId product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {
         if (codes < 0 || codes > CODES_MAX) {
             return new NotGranted("part.allot-count", String.format("%,d", CODES_MAX));
         }
@@ -106,18 +108,20 @@ public class CodeAllotmentService {
             allotmentLookup.lock();
             Outcome outcome = grant(who, new Wish(party, product, codes, gtins, marks));
             if (outcome instanceof Granted granted && granted.granted() > granted.drawn()) {
-                eventPublisher.publish(new CodesGrantedEvent(unitOfWork.newId(), party, product, codes));
+                eventPublisher.publish(
+                        new CodesGrantedEvent(unitOfWork.newId(), party.value(), product.value(), codes));
             }
             return outcome;
         });
     }
 
     private record Wish(
-            String party, String product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {}
+            PartyId party, ProductId product, long codes, Optional<List<String>> sources, Optional<Boolean> marks) {}
 
     private Outcome grant(SignedInUser who, Wish wish) {
         Optional<PartNumber> number = partRepository.number(wish.product());
-        if (number.isEmpty() || !partnershipRepository.ids().contains(wish.party())) {
+        if (number.isEmpty()
+                || !partnershipRepository.ids().contains(wish.party().value())) {
             return new NotGranted("part.unknown", "");
         }
         if (number.get().tracing() == TracingMode.NONE) {

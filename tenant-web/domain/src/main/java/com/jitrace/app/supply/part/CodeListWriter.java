@@ -9,6 +9,7 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.code.LabelAddressFinder;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -53,7 +54,7 @@ class CodeListWriter {
      *
      * @param who the user who gets the list; the entry names the organisation if it is another one
      */
-    Optional<String> write(Party supplier, String ref, SignedInUser who, BaseUrl baseUrl) {
+    Optional<String> write(Party supplier, BatchRef ref, SignedInUser who, BaseUrl baseUrl) {
         return codeBatchRepository
                 .find(ref)
                 .filter(batch -> batch.count() <= CODES_MAX)

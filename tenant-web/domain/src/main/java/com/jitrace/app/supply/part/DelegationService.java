@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -66,7 +68,7 @@ public class DelegationService {
 
     /** The authorisations that the signed-in supplier was given or gave. */
     public List<CertifiedAuthorisation> all() {
-        Set<String> own =
+        Set<PartyId> own =
                 Set.copyOf(organisationDirectory.partyIds(unitOfWork.user().organisation()));
         return unitOfWork.inTransaction(readModelQueries::authorisations).stream()
                 .filter(auth -> own.contains(auth.toParty()) || own.contains(auth.byParty()))
@@ -74,7 +76,7 @@ public class DelegationService {
     }
 
     /** Delegates a part of an authorisation that the signed-in supplier was given. */
-    public Outcome delegate(String parent, String toParty, Scope scope) {
+    public Outcome delegate(String parent, PartyId toParty, Scope scope) {
         SignedInUser who = unitOfWork.user();
         Optional<CertifiedAuthorisation> above =
                 all().stream().filter(auth -> auth.id().equals(parent)).findFirst();
@@ -96,7 +98,7 @@ public class DelegationService {
         if (!above.get().allows(AuthorisableAct.AUTHORISE.name().toLowerCase(Locale.ROOT), unitOfWork.now())) {
             return new NotDelegated("part.may-not-delegate");
         }
-        boolean within = scope.products().stream().allMatch(above.get()::covers)
+        boolean within = scope.products().stream().map(ProductId::new).allMatch(above.get()::covers)
                 && scope.acts().stream().allMatch(act -> above.get().acts().contains(act.written()))
                 && scope.from() >= above.get().from()
                 && scope.until() <= above.get().until()
@@ -109,7 +111,7 @@ public class DelegationService {
         }
         AuthoriseStatement statement = new AuthoriseStatement(
                 unitOfWork.newId(),
-                toParty,
+                toParty.value(),
                 scope.products().stream().sorted().toList(),
                 scope.regions().stream().sorted().toList(),
                 scope.acts().stream()

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationComparison;
@@ -31,10 +33,10 @@ public final class GatePartRecordQueries {
     public record RecordFacts(
             IndexSpan items,
             String lot,
-            Optional<String> enteredFor,
+            Optional<PartyId> enteredFor,
             List<SpecificationComparison.Deviation> deviations) {}
 
-    private record Row(int firstIndex, int lastIndex, String authorParty, String lot, String content) {}
+    private record Row(int firstIndex, int lastIndex, PartyId authorParty, String lot, String content) {}
 
     private record Seal(String commitment, String content) {}
 
@@ -48,7 +50,7 @@ public final class GatePartRecordQueries {
     }
 
     /** Without the records that the chain refused. */
-    public List<RecordFacts> of(String ref, IndexSpan items) {
+    public List<RecordFacts> of(BatchRef ref, IndexSpan items) {
         Sql within = Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ?", ref, items.last(), items.first());
         List<Row> rows = Sql.of(
                         "SELECT r.first_index, r.last_index, r.author_party, r.lot, r.content FROM part_record r WHERE ?"

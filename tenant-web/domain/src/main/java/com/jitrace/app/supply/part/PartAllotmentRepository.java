@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -23,14 +25,14 @@ public class PartAllotmentRepository {
                 .list();
     }
 
-    List<CodeAllotment> ofParty(String party) {
+    List<CodeAllotment> ofParty(PartyId party) {
         return session.createQuery(
                         "from CodeAllotment a where a.partyId = :party order by a.productId", CodeAllotment.class)
-                .setParameter("party", party)
+                .setParameter("party", Sql.ascii(party))
                 .list();
     }
 
-    public Optional<CodeAllotment> find(String party, String product) {
+    public Optional<CodeAllotment> find(PartyId party, ProductId product) {
         return session.createQuery(
                         "from CodeAllotment a where a.partyId = :party and a.productId = :product", CodeAllotment.class)
                 .setParameter("party", Sql.ascii(party))
@@ -43,11 +45,8 @@ public class PartAllotmentRepository {
     }
 
     /** False if the party has no allotment of the product. */
-    public boolean lock(String party, String product) {
-        return !Sql.of(
-                        "SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE",
-                        Sql.ascii(party),
-                        Sql.ascii(product))
+    public boolean lock(PartyId party, ProductId product) {
+        return !Sql.of("SELECT id FROM part_allotment WHERE party_id = ? AND product_id = ? FOR UPDATE", party, product)
                 .texts(session)
                 .isEmpty();
     }

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.media.MediaContent;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -77,7 +79,7 @@ public class PartFileService {
      * @param party the supplier's own party for this manufacturer
      */
     @Allowed(Role.SUPPLIER)
-    public Optional<Shown> findDrawing(String party, String product, String hash) {
+    public Optional<Shown> findDrawing(PartyId party, ProductId product, String hash) {
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(own -> own.id().equals(party) && !own.tenant().equals(own.organisation()))
                 .findFirst()
@@ -88,7 +90,7 @@ public class PartFileService {
                         .map(file -> shown(own.tenant(), file)));
     }
 
-    private boolean isAllotted(Party own, String product, String hash) {
+    private boolean isAllotted(Party own, ProductId product, String hash) {
         return databases.inTransaction(own.tenant(), () -> allotmentLookup.sharesFile(own.id(), product, hash));
     }
 

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.LabelAddressFinder;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -49,7 +50,7 @@ public class PartLabelPrinter {
 
     /** Empty unless the signed-in supplier has drawn the batch, is still authorised, and the batch has this index. */
     @Allowed(Role.SUPPLIER)
-    public Optional<byte[]> printDrawn(String ref, int first) {
+    public Optional<byte[]> printDrawn(BatchRef ref, int first) {
         RequestOrigin.requireRecentFactor();
         return supplierPartNumberService.drawn().stream()
                 .filter(draw -> draw.ref().equals(ref) && draw.there() && first >= 0 && first < draw.count())
@@ -65,11 +66,11 @@ public class PartLabelPrinter {
      * @param boxes each gets one label in place of those of its pieces
      */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK})
-    public byte[] printOwn(String ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
+    public byte[] printOwn(BatchRef ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
         return print(ref, first, part, maker, boxes).orElseThrow();
     }
 
-    private Optional<byte[]> print(String ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
+    private Optional<byte[]> print(BatchRef ref, int first, String part, String maker, List<PartsBoxLabel> boxes) {
         SignedInUser who = unitOfWork.user();
         IssuedBatch batch = itemCodeAccessService.findBatch(ref).orElseThrow();
         Map<Integer, PartsBoxLabel> boxAt = boxes.stream().collect(Collectors.toMap(PartsBoxLabel::first, box -> box));

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
@@ -29,7 +31,7 @@ import java.util.regex.Pattern;
  */
 public record PartMeasurementRecord(
         String subject,
-        String product,
+        ProductId product,
         String specification,
         String serial,
         String lot,
@@ -66,7 +68,7 @@ public record PartMeasurementRecord(
         if (!SUBJECT.matcher(subject).matches()) {
             throw new IllegalArgumentException("not the items of a record: " + subject);
         }
-        if (!PRODUCT.matcher(product).matches() || !SpecificationDocument.isHash(specification)) {
+        if (!PRODUCT.matcher(product.value()).matches() || !SpecificationDocument.isHash(specification)) {
             throw new IllegalArgumentException("not a part number and its specification: " + product);
         }
         if (serial.length() > SERIAL_CHARACTERS_MAX) {
@@ -87,7 +89,7 @@ public record PartMeasurementRecord(
     /** A record without a heat. */
     public PartMeasurementRecord(
             String subject,
-            String product,
+            ProductId product,
             String specification,
             String serial,
             String lot,
@@ -97,8 +99,8 @@ public record PartMeasurementRecord(
     }
 
     /** The five symbols that identify the items' batch. */
-    public String ref() {
-        return subject.substring(0, subject.indexOf('/'));
+    public BatchRef ref() {
+        return new BatchRef(subject.substring(0, subject.indexOf('/')));
     }
 
     /** The first item's index in its batch. */
@@ -112,7 +114,7 @@ public record PartMeasurementRecord(
     }
 
     /** The same record for other items. */
-    public PartMeasurementRecord about(String ref, int first, int last) {
+    public PartMeasurementRecord about(BatchRef ref, int first, int last) {
         return new PartMeasurementRecord(
                 ref + "/" + IndexRanges.of(first, last),
                 product,
@@ -158,7 +160,7 @@ public record PartMeasurementRecord(
         CanonicalJson content = further.with("certificate", certificate)
                 .withText("heat", Optional.of(heat).filter(text -> !text.isEmpty()))
                 .withText("lot", Optional.of(lot).filter(text -> !text.isEmpty()))
-                .with("product", product)
+                .with("product", product.value())
                 .with("serial", serial)
                 .with("specification", specification)
                 .with("subject", subject)
@@ -205,7 +207,7 @@ public record PartMeasurementRecord(
         }
         PartMeasurementRecord record = new PartMeasurementRecord(
                 content.text("subject"),
-                content.text("product"),
+                new ProductId(content.text("product")),
                 content.text("specification"),
                 content.text("serial"),
                 content.optionalText("lot").orElse(""),

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -22,8 +23,8 @@ public class PartNumber {
     @SuppressWarnings("NullAway.Init")
     protected PartNumber() {}
 
-    PartNumber(String productId) {
-        this.productId = productId;
+    PartNumber(ProductId productId) {
+        this.productId = productId.value();
         this.tracing = TracingMode.PIECE;
     }
 
@@ -33,8 +34,8 @@ public class PartNumber {
         changedAt = now;
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     public TracingMode tracing() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.CanonicalJson;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,8 +15,8 @@ public enum PartRecordOrigin {
     private static final String FIELD = "entered";
 
     /** What such a record has besides the usual fields. */
-    public CanonicalJson fields(String makerParty) {
-        return CanonicalJson.EMPTY.with(FIELD, name().toLowerCase(Locale.ROOT)).with("maker", makerParty);
+    public CanonicalJson fields(PartyId makerParty) {
+        return CanonicalJson.EMPTY.with(FIELD, name().toLowerCase(Locale.ROOT)).with("maker", makerParty.value());
     }
 
     static Optional<PartRecordOrigin> of(CanonicalJson record) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -44,7 +45,7 @@ public class PartRecordViewService {
     }
 
     /** The records of an item, newest first, without those that the chain refused. */
-    public List<Row> of(String ref, int index) {
+    public List<Row> of(BatchRef ref, int index) {
         return databases.inTransaction(user.required().organisation(), () -> {
             return partRepository.records(ref, index).stream()
                     .filter(stored -> !partRepository.isRefused(stored))

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.outbox.OutboxMessage;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
@@ -17,10 +20,10 @@ import org.hibernate.Session;
 /** Queries for part numbers, specifications and records in one organisation's database, in the caller's transaction. */
 @Dependent
 public class PartRepository {
-    record BatchInCase(String unit, String ref) {}
+    record BatchInCase(String unit, BatchRef ref) {}
 
     /** The parts of one record, with the number of their lot. */
-    public record LotRange(String lot, String ref, int firstIndex, int lastIndex) {}
+    public record LotRange(String lot, BatchRef ref, int firstIndex, int lastIndex) {}
 
     private final Session session;
 
@@ -30,7 +33,7 @@ public class PartRepository {
     }
 
     /** The part number of a product, if this brand has made it one. */
-    public Optional<PartNumber> number(String product) {
+    public Optional<PartNumber> number(ProductId product) {
         return Optional.ofNullable(session.find(PartNumber.class, Sql.ascii(product)));
     }
 
@@ -41,28 +44,28 @@ public class PartRepository {
     }
 
     /** The newest specification of a part number. */
-    public Optional<SpecificationVersion> specification(String product) {
+    public Optional<SpecificationVersion> specification(ProductId product) {
         return number(product)
                 .map(found -> session.find(
-                        SpecificationVersion.class, new SpecificationVersion.Id(product, found.version())));
+                        SpecificationVersion.class, new SpecificationVersion.Id(product.value(), found.version())));
     }
 
     /** Every version of a part number's specification, the newest first. */
-    public List<SpecificationVersion> versions(String product) {
+    public List<SpecificationVersion> versions(ProductId product) {
         return session.createQuery(
                         "from SpecificationVersion v where v.id.productId = :product order by v.id.version desc",
                         SpecificationVersion.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .list();
     }
 
     /** The version of a part number's specification with this hash. */
-    public Optional<SpecificationVersion> specification(String product, String hash) {
+    public Optional<SpecificationVersion> specification(ProductId product, String hash) {
         return session.createQuery(
                         "from SpecificationVersion v where v.id.productId = :product and v.hash = :hash"
                                 + " order by v.id.version",
                         SpecificationVersion.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .setParameter("hash", hash)
                 .setMaxResults(1)
                 .uniqueResultOptional();
@@ -82,24 +85,24 @@ public class PartRepository {
      * The records of an item or of its lot, newest first. Valid is only the one whose commitment is in the certified commission entry; the chain
      * refused the others or does not have them yet.
      */
-    public List<StoredPartRecord> records(String ref, int index) {
+    public List<StoredPartRecord> records(BatchRef ref, int index) {
         return records(ref, index, index);
     }
 
     /** All records of the items first…last of a batch, newest first. */
-    public List<StoredPartRecord> records(String ref, int first, int last) {
+    public List<StoredPartRecord> records(BatchRef ref, int first, int last) {
         return session.createQuery(
                         "from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last and r.lastIndex >= :first"
                                 + " order by r.writtenAt desc, r.firstIndex",
                         StoredPartRecord.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", first)
                 .setParameter("last", last)
                 .list();
     }
 
     /** The records of the lot that this part's record names: those of the same maker, part number and lot number. None if it names no lot. */
-    public List<LotRange> lotAround(String ref, int index) {
+    public List<LotRange> lotAround(BatchRef ref, int index) {
         return Sql.of("""
                 SELECT r.lot, r.ref, r.first_index, r.last_index FROM part_record own
                 JOIN part_record r ON r.lot = own.lot AND r.product_id = own.product_id AND r.author_party = own.author_party
@@ -108,7 +111,7 @@ public class PartRepository {
     }
 
     /** The boxes of the batch of a supplier's sheet, in the order of its rows. */
-    public List<PartsBoxLabel> sheetBoxes(String ref) {
+    public List<PartsBoxLabel> sheetBoxes(BatchRef ref) {
         return Sql.of("""
                 SELECT l.sscc AS number, r.ref, r.first_index AS first, r.last_index AS last, r.last_index - r.first_index + 1 AS count
                 FROM part_record r JOIN unit_label l ON l.unit_id = LEFT(r.commitment, ?)
@@ -116,7 +119,7 @@ public class PartRepository {
     }
 
     /** Whether parts of these part numbers that have serials of their own are recorded with this lot or heat. */
-    public boolean isLotOfPieces(String number, Collection<String> products) {
+    public boolean isLotOfPieces(String number, Collection<ProductId> products) {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM part_record WHERE (lot = ? OR heat = ?) AND serial NOT IN ('', ?) AND product_id IN (?))",
                                 number,
@@ -128,7 +131,7 @@ public class PartRepository {
     }
 
     /** Those of these serial numbers that a record of this part number has. */
-    public Set<String> usedSerials(String product, List<String> serials) {
+    public Set<String> usedSerials(ProductId product, List<String> serials) {
         return serials.isEmpty()
                 ? Set.of()
                 : Set.copyOf(Sql.of(
@@ -187,12 +190,12 @@ public class PartRepository {
     }
 
     /** The rows of this organisation's outbox that register items of a batch. */
-    public List<Long> submissions(String ref) {
+    public List<Long> submissions(BatchRef ref) {
         return Sql.of("SELECT DISTINCT outbox_id FROM part_record WHERE ref = ? AND outbox_id > 0", ref)
                 .list(session, row -> row.getLong("outbox_id"));
     }
 
-    List<BatchInCase> batchesInCases(List<String> parties, int labelsMax) {
+    List<BatchInCase> batchesInCases(List<PartyId> parties, int labelsMax) {
         Sql query = Sql.of(
                 "SELECT unit, ref FROM (?) r WHERE EXISTS (SELECT 1 FROM part_record p WHERE p.ref = r.ref) GROUP BY unit, ref ORDER BY ref, MIN(first_index) LIMIT ?",
                 WhereaboutsQueries.packedRunsOf(parties),
@@ -200,7 +203,7 @@ public class PartRepository {
         return query.list(session, BatchInCase.class);
     }
 
-    List<String> lotsOf(String ref, int first, int last, int lotsMax) {
+    List<String> lotsOf(BatchRef ref, int first, int last, int lotsMax) {
         return Sql.of(
                         "SELECT DISTINCT lot FROM part_record r WHERE ref = ? AND first_index <= ? AND last_index >= ? AND lot <> ''"
                                 + " AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.id = r.outbox_id AND o.state = 'REFUSED') ORDER BY lot LIMIT ?",

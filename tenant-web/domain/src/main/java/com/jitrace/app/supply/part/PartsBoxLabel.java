@@ -2,6 +2,7 @@ package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.label.PrintedLot;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param number its SSCC, or its id on the chain
  * @param first index of the first part
  */
-public record PartsBoxLabel(String number, String ref, int first, int last, int count) {
+public record PartsBoxLabel(String number, BatchRef ref, int first, int last, int count) {
     /** The id on the chain of a sheet's box is the beginning of its record's commitment. */
     public static final int UNIT_ID_DIGITS = 32;
     /** Several lots are only printed as text, because no GS1 symbol holds the blank between them. */

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.part;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.media.MediaFileFinder;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -60,7 +61,7 @@ public class SpecificationService {
     }
 
     /** Writes the next version of a part number's specification; the first one makes the product a part number. */
-    public Outcome specify(String product, TracingMode tracing, Specification specification) {
+    public Outcome specify(ProductId product, TracingMode tracing, Specification specification) {
         SignedInUser who = user.required();
         return databases.inTransaction(who.organisation(), () -> {
             if (productRepository.find(product).isEmpty()) {
@@ -82,7 +83,10 @@ public class SpecificationService {
             number.specified(tracing, version, clock.millis());
             partRepository.flush();
             partRepository.insert(new SpecificationVersion(
-                    new SpecificationVersion.Id(product, version), specification, who.displayName(), clock.millis()));
+                    new SpecificationVersion.Id(product.value(), version),
+                    specification,
+                    who.displayName(),
+                    clock.millis()));
             return new Specified(version, specification.hash());
         });
     }
@@ -99,11 +103,11 @@ public class SpecificationService {
 
     /** One part number of the signed-in manufacturer. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public Optional<Row> find(String product) {
+    public Optional<Row> find(ProductId product) {
         return databases.inTransaction(user.required().organisation(), () -> row(product));
     }
 
-    private Optional<Row> row(String product) {
+    private Optional<Row> row(ProductId product) {
 
         return partRepository
                 .specification(product)

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.persistence.Embeddable;
@@ -36,8 +37,8 @@ public class SpecificationVersion {
         this.writtenAt = writtenAt;
     }
 
-    public String productId() {
-        return id.productId();
+    public ProductId productId() {
+        return new ProductId(id.productId());
     }
 
     public int version() {

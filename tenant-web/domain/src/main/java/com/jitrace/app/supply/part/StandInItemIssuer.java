@@ -7,6 +7,7 @@ import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -79,7 +80,9 @@ public class StandInItemIssuer {
         try {
             return databases.inTransaction(supplier.tenant(), () -> {
                 allotmentLookup.lock();
-                if (supplierCodeBatchRepository.find(batches.getFirst().ref()).isEmpty()) {
+                if (supplierCodeBatchRepository
+                        .find(batches.getFirst().ref().value())
+                        .isEmpty()) {
                     batches.forEach(one -> draw(supplier, one, Optional.ofNullable(issuers.get(one.gtin()))));
                     alongside.run();
                 }
@@ -118,7 +121,7 @@ public class StandInItemIssuer {
     }
 
     /** The rows of the manufacturer's outbox that issue these batches. */
-    public List<Long> issues(Party supplier, List<String> refs) {
+    public List<Long> issues(Party supplier, List<BatchRef> refs) {
         return databases.readOnly(
                 supplier.tenant(),
                 () -> refs.stream()
@@ -127,7 +130,7 @@ public class StandInItemIssuer {
     }
 
     /** Repeatable; does nothing for a batch that was never issued. */
-    public void cancel(Party supplier, String ref, BitSet standIns) {
+    public void cancel(Party supplier, BatchRef ref, BitSet standIns) {
         databases.inTransaction(supplier.tenant(), () -> {
             allotmentLookup.lock();
             ItemSet open = ItemSet.of(ref, supplierLabelAdopter.forget(supplier.tenant(), ref, standIns));

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.CanonicalJson;
 import com.jitrace.chain.merkle.SaltedOpening;
 import jakarta.persistence.Entity;
@@ -35,16 +38,16 @@ public class StoredPartRecord {
     public StoredPartRecord(
             PartMeasurementRecord record,
             PartMeasurementRecord.Committed committed,
-            String authorParty,
+            PartyId authorParty,
             long outboxId,
             long now) {
         this.commitment = committed.commitment();
         this.subject = record.subject();
-        this.ref = record.ref();
+        this.ref = record.ref().value();
         this.firstIndex = record.first();
         this.lastIndex = record.last();
-        this.productId = record.product();
-        this.authorParty = authorParty;
+        this.productId = record.product().value();
+        this.authorParty = authorParty.value();
         this.serial = record.serial();
         this.lot = record.lot();
         this.heat = record.heat();
@@ -84,8 +87,8 @@ public class StoredPartRecord {
     }
 
     /** The five symbols that identify the items' batch. */
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     /** The first item's index in its batch. */
@@ -98,8 +101,8 @@ public class StoredPartRecord {
         return lastIndex;
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     /** Present if the customer has signed it for its supplier. */
@@ -113,8 +116,8 @@ public class StoredPartRecord {
     }
 
     /** The party that wrote the record, or the supplier for which it was {@linkplain #entered entered}. */
-    public String authorParty() {
-        return authorParty;
+    public PartyId authorParty() {
+        return new PartyId(authorParty);
     }
 
     public String serial() {

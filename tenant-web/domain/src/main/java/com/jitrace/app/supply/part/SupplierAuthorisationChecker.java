@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -46,13 +48,14 @@ public class SupplierAuthorisationChecker {
     }
 
     /** Call it in a transaction on the manufacturer's database. */
-    public boolean covers(String party, String product) {
+    public boolean covers(PartyId party, ProductId product) {
         List<CertifiedAuthorisation> given = authorisations(party, product);
         if (given.isEmpty()) {
             return false;
         }
         Set<String> suppliers = partnershipRepository.ids();
-        return given.stream().anyMatch(auth -> !suppliers.contains(auth.byParty()) || inForceUpwards(auth.id()));
+        return given.stream()
+                .anyMatch(auth -> !suppliers.contains(auth.byParty().value()) || inForceUpwards(auth.id()));
     }
 
     /** The specifications that a supplier may read, newest first: without an authorisation in force, none that was written after its last one. */
@@ -81,7 +84,7 @@ public class SupplierAuthorisationChecker {
         return parent == null ? own : Math.min(own, end(parent, all));
     }
 
-    private List<CertifiedAuthorisation> authorisations(String party, String product) {
+    private List<CertifiedAuthorisation> authorisations(PartyId party, ProductId product) {
         long now = clock.millis();
         return readModelQueries.authorisations().stream()
                 .filter(auth -> auth.toParty().equals(party) && auth.allows(COMMISSION, now) && auth.covers(product))

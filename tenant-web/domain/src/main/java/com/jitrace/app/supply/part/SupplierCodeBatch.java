@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -21,8 +22,8 @@ public class SupplierCodeBatch {
     @SuppressWarnings("NullAway.Init")
     protected SupplierCodeBatch() {}
 
-    SupplierCodeBatch(String ref, String allotmentId, int count, String drawnBy, long drawnAt) {
-        this.ref = ref;
+    SupplierCodeBatch(BatchRef ref, String allotmentId, int count, String drawnBy, long drawnAt) {
+        this.ref = ref.value();
         this.allotmentId = allotmentId;
         this.count = count;
         this.drawnBy = drawnBy;
@@ -30,8 +31,8 @@ public class SupplierCodeBatch {
     }
 
     /** The five symbols that every code of the batch starts with. */
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     String allotmentId() {

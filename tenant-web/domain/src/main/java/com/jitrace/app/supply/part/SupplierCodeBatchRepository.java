@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
@@ -28,7 +29,7 @@ public class SupplierCodeBatchRepository {
     }
 
     /** Counts a batch that the manufacturer has issued for the supplier; under {@link #lock}. */
-    public void addDraw(CodeAllotment allotment, String ref, int count, String account, long now) {
+    public void addDraw(CodeAllotment allotment, BatchRef ref, int count, String account, long now) {
         session.persist(new SupplierCodeBatch(ref, allotment.id(), count, account, now));
     }
 
@@ -39,7 +40,7 @@ public class SupplierCodeBatchRepository {
     }
 
     /** Whether the batch stands in for goods whose approval was taken back. */
-    public boolean isFromWithdrawnSource(String ref) {
+    public boolean isFromWithdrawnSource(BatchRef ref) {
         return Sql.of(
                                 "SELECT COUNT(*) FROM part_draw d JOIN part_allotment a ON a.id = d.allotment_id WHERE d.ref = ? AND d.source <> '' AND LOCATE(d.source, a.sources) = 0",
                                 ref)

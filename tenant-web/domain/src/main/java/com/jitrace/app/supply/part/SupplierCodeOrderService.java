@@ -4,6 +4,9 @@ import com.jitrace.app.goods.code.BaseUrl;
 import com.jitrace.app.goods.code.BatchRefGenerator;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.QuotaReservation;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -39,7 +42,7 @@ public class SupplierCodeOrderService {
     public sealed interface Outcome permits Drawn, NotDrawn {}
 
     /** @param ref the five symbols that every code of the batch starts with */
-    public record Drawn(String ref) implements Outcome {}
+    public record Drawn(BatchRef ref) implements Outcome {}
 
     /** @param code key of the text that says what to do */
     public record NotDrawn(String code, String argument) implements Outcome {}
@@ -47,7 +50,7 @@ public class SupplierCodeOrderService {
     public sealed interface Fetch permits Fetched, NotFetched, Unknown {}
 
     /** CSV (RFC 4180): item, gtin, code, link. */
-    public record Fetched(String ref, String csv) implements Fetch {}
+    public record Fetched(BatchRef ref, String csv) implements Fetch {}
 
     /** @param code key of the text that says what to do */
     public record NotFetched(String code) implements Fetch {}
@@ -107,7 +110,7 @@ public class SupplierCodeOrderService {
      *
      * @param party the supplier's own party for the manufacturer
      */
-    public Outcome draw(String party, String product, int count) {
+    public Outcome draw(PartyId party, ProductId product, int count) {
         if (count < 1 || count > CODES_MAX) {
             return new NotDrawn("part.draw-count", String.format("%,d", CODES_MAX));
         }
@@ -121,7 +124,7 @@ public class SupplierCodeOrderService {
         if (own.isEmpty() || granter.isEmpty()) {
             return new NotDrawn("part.unknown", "");
         }
-        String ref = batchRefGenerator.unusedRef();
+        BatchRef ref = batchRefGenerator.unusedRef();
         return databases.inTransaction(own.get().tenant(), () -> {
             reserving.alone();
             Optional<CodeAllotment> allotment = partAllotmentRepository.find(party, product);
@@ -140,13 +143,13 @@ public class SupplierCodeOrderService {
             supplierCodeBatchRepository.insert(
                     new SupplierCodeBatch(ref, allotment.get().id(), count, who.accountId(), unitOfWork.now()));
             eventPublisher.publish(new CodesDrawnEvent(
-                    ref, who.organisationName(), granter.get().accountId()));
+                    ref.value(), who.organisationName(), granter.get().accountId()));
             return new Drawn(ref);
         });
     }
 
     /** The list of a batch that the signed-in supplier drew. Each download is recorded on both sides, and their number is limited. */
-    public Fetch fetch(String ref) {
+    public Fetch fetch(BatchRef ref) {
         RequestOrigin.requireRecentFactor();
         SignedInUser who = unitOfWork.user();
         for (Party party : organisationDirectory.parties(who.organisation(), PartyScope.NOT_DECLINED)) {
@@ -164,8 +167,8 @@ public class SupplierCodeOrderService {
         return new Unknown();
     }
 
-    private Fetch fetch(SignedInUser who, Party party, String ref, BaseUrl address) {
-        Optional<SupplierCodeBatch> locked = supplierCodeBatchRepository.lock(ref);
+    private Fetch fetch(SignedInUser who, Party party, BatchRef ref, BaseUrl address) {
+        Optional<SupplierCodeBatch> locked = supplierCodeBatchRepository.lock(ref.value());
         if (locked.isEmpty()) {
             return new Unknown();
         }
@@ -193,7 +196,7 @@ public class SupplierCodeOrderService {
         return new Fetched(ref, csv.get());
     }
 
-    private Optional<Party> own(String party) {
+    private Optional<Party> own(PartyId party) {
         return organisationDirectory.parties(unitOfWork.user().organisation(), PartyScope.NOT_DECLINED).stream()
                 .filter(found -> found.id().equals(party) && !found.tenant().equals(found.organisation()))
                 .findFirst();

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -20,7 +21,7 @@ public class SupplierManufacturerAccessService {
      *
      * @param party the supplier's own party there; only rows that name it may be read
      */
-    public record Customer(OrganisationId id, String name, String party, String brandParty) {}
+    public record Customer(OrganisationId id, String name, PartyId party, PartyId brandParty) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.part;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -30,9 +33,9 @@ public class SupplierPartNumberService {
      * @param authorised whether the supplier may commission parts now
      */
     public record Offer(
-            String party,
+            PartyId party,
             String manufacturer,
-            String addressee,
+            PartyId addressee,
             Part part,
             long granted,
             long drawn,
@@ -41,7 +44,12 @@ public class SupplierPartNumberService {
 
     /** The part number itself, with the newest specification that the supplier may read. */
     public record Part(
-            String product, String name, String gtin, TracingMode tracing, int version, Specification specification) {}
+            ProductId product,
+            String name,
+            String gtin,
+            TracingMode tracing,
+            int version,
+            Specification specification) {}
 
     /**
      * A batch that the supplier drew.
@@ -50,9 +58,9 @@ public class SupplierPartNumberService {
      * @param givenUp whether the order was given up
      */
     public record Drawn(
-            String party,
-            String ref,
-            String product,
+            PartyId party,
+            BatchRef ref,
+            ProductId product,
             String name,
             int count,
             boolean there,
@@ -103,7 +111,7 @@ public class SupplierPartNumberService {
                 .find(party.tenant())
                 .map(Organisation::name)
                 .orElse("");
-        String addressee = organisationDirectory.brandParty(party.tenant());
+        PartyId addressee = organisationDirectory.brandParty(party.tenant());
         return databases.inTransaction(
                 party.tenant(),
                 () -> partAllotmentRepository.ofParty(party.id()).stream()
@@ -144,7 +152,7 @@ public class SupplierPartNumberService {
     }
 
     private Optional<Part> part(CodeAllotment allotment) {
-        String product = allotment.productId();
+        ProductId product = allotment.productId();
 
         return supplierAuthorisationChecker.readableVersions(allotment).stream()
                 .findFirst()

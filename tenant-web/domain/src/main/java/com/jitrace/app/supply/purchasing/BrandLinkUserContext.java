@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -53,8 +54,9 @@ public class BrandLinkUserContext {
         return accessGrantorValidityQueries
                 .ofLink(user.required())
                 .newLink(purpose, subject)
-                .withSecretPrefix(
-                        organisationDirectory.brandParty(user.required().organisation()));
+                .withSecretPrefix(organisationDirectory
+                        .brandParty(user.required().organisation())
+                        .value());
     }
 
     /** Empty for a link that is unknown or has ended, also because its brand has left. */
@@ -62,7 +64,7 @@ public class BrandLinkUserContext {
         Matcher parts = TOKEN.matcher(token);
         return parts.matches()
                 ? organisationDirectory
-                        .partyById(parts.group(1))
+                        .partyById(new PartyId(parts.group(1)))
                         .filter(found -> found.tenant().equals(found.organisation())
                                 && !organisationDirectory.hasEnded(found.organisation()))
                         .flatMap(brand -> secretLinkService.openAt(brand.organisation(), token, handler))

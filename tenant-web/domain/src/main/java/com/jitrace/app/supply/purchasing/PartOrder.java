@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import java.time.LocalDate;
 import java.util.Optional;
 
@@ -24,11 +26,13 @@ public record PartOrder(
     public static final int ROWS_MAX = 1_000;
 
     /** The supplier's party, the part number's id and the manufacturer's own number of the order. */
-    public record Key(String party, String product, String number) {
+    public record Key(PartyId party, ProductId product, String number) {
         /** Reads {@link #written}; other texts give the key of no order. */
         public static Key read(String text) {
             String[] words = text.split("-", 3);
-            return words.length == 3 ? new Key(words[0], words[1], words[2]) : new Key("", "", "");
+            return words.length == 3
+                    ? new Key(new PartyId(words[0]), new ProductId(words[1]), words[2])
+                    : new Key(PartyId.NONE, ProductId.NONE, "");
         }
 
         public String written() {

@@ -59,8 +59,8 @@ public class PartOrderEntity {
     protected PartOrderEntity() {}
 
     PartOrderEntity(PartOrder.Key key, int pieces, LocalDate dueDay, String orderedBy, Instant orderedAt) {
-        this.partyId = key.party();
-        this.productId = key.product();
+        this.partyId = key.party().value();
+        this.productId = key.product().value();
         this.number = key.number();
         this.pieces = pieces;
         this.dueDay = dueDay;

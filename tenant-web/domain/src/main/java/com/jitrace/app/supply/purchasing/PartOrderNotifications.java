@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -18,7 +19,7 @@ class PartOrderNotifications {
                 .on(
                         PartOrderPlacedEvent.TYPE,
                         PartOrderPlacedEvent.class,
-                        order -> new NotificationRecipients.AtSupplier(order.supplier())
+                        order -> new NotificationRecipients.AtSupplier(new PartyId(order.supplier()))
                                 .get("part.ordered", order.number(), "/console/deliveries.xhtml"))
                 .on(
                         SupplierSheetReceivedEvent.TYPE,
@@ -31,7 +32,7 @@ class PartOrderNotifications {
                 .on(
                         PartOrderCancelledEvent.TYPE,
                         PartOrderCancelledEvent.class,
-                        order -> new NotificationRecipients.AtSupplier(order.supplier())
+                        order -> new NotificationRecipients.AtSupplier(new PartyId(order.supplier()))
                                 .get("part.order-cancelled", order.number(), "/console/deliveries.xhtml"))
                 .on(
                         PartOrderPromisedEvent.TYPE,

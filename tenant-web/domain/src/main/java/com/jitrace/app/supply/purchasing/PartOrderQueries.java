@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.receiving.PartOrderDeliveryRepository;
 import com.jitrace.app.supply.receiving.PartOrderDeliveryRepository.Delivered;
@@ -23,8 +25,8 @@ class PartOrderQueries {
 
     private record Row(
             long id,
-            String partyId,
-            String productId,
+            PartyId partyId,
+            ProductId productId,
             String number,
             String partner,
             String part,
@@ -55,7 +57,7 @@ class PartOrderQueries {
                 PartOrder.ROWS_MAX);
     }
 
-    List<PartOrder> received(String name, String party, LocalDate today, int rowsMax) {
+    List<PartOrder> received(String name, PartyId party, LocalDate today, int rowsMax) {
         return list(Sql.of("?", name), Sql.of("o.party_id = ?", party), today, 0, rowsMax);
     }
 
@@ -71,11 +73,7 @@ class PartOrderQueries {
     }
 
     private Sql condition(PartOrder.Key key) {
-        return Sql.of(
-                "party_id = ? AND product_id = ? AND number = ?",
-                Sql.ascii(key.party()),
-                Sql.ascii(key.product()),
-                key.number());
+        return Sql.of("party_id = ? AND product_id = ? AND number = ?", key.party(), key.product(), key.number());
     }
 
     private List<PartOrder> list(Sql partnerName, Sql wanted, LocalDate today, int offset, int rowsMax) {

@@ -16,7 +16,10 @@ interface PartOrderRepository {
 
     /** For an order that exists. */
     default PartOrderEntity lock(PartOrder.Key key) {
-        return RowLocks.lockAll(session(), PartOrderEntity.class, withKey(key.party(), key.product(), key.number()))
+        return RowLocks.lockAll(
+                        session(),
+                        PartOrderEntity.class,
+                        withKey(key.party().value(), key.product().value(), key.number()))
                 .getFirst();
     }
 

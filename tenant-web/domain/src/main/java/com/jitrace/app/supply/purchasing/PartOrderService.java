@@ -76,7 +76,7 @@ public class PartOrderService {
             }
             partOrderRepository.add(new PartOrderEntity(key, pieces, due, who.accountId(), now()));
             eventPublisher.publish(new PartOrderPlacedEvent(
-                    work.newId(), key.party(), key.product(), key.number(), pieces, due.toString()));
+                    work.newId(), key.party().value(), key.product().value(), key.number(), pieces, due.toString()));
             return Outcome.DONE;
         });
     }
@@ -88,7 +88,8 @@ public class PartOrderService {
                 return Outcome.NOT_OPEN;
             }
             partOrderRepository.lock(key).cancel(now());
-            eventPublisher.publish(new PartOrderCancelledEvent(work.newId(), key.party(), key.product(), key.number()));
+            eventPublisher.publish(new PartOrderCancelledEvent(
+                    work.newId(), key.party().value(), key.product().value(), key.number()));
             return Outcome.DONE;
         });
     }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
 import com.jitrace.app.sync.readmodel.WhereaboutsQueries;
@@ -41,7 +42,9 @@ class ReturnedPartQueries {
                 .list(
                         session,
                         row -> new GoodsSelection.Range(
-                                row.getString("ref"), row.getInt("item_index"), row.getInt("item_index")));
+                                new BatchRef(row.getString("ref")),
+                                row.getInt("item_index"),
+                                row.getInt("item_index")));
     }
 
     private static Sql returned(SupplierManufacturerAccessService.Customer customer) {

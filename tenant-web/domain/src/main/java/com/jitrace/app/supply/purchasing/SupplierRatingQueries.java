@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -42,15 +45,15 @@ public class SupplierRatingQueries {
 
     /** A piece that a gate keeps out or sent back, with the first reason against it. */
     public record RefusedPiece(
-            String ref, int index, GateRefusalReason reason, List<SpecificationDeviation> findings) {}
+            BatchRef ref, int index, GateRefusalReason reason, List<SpecificationDeviation> findings) {}
 
-    private record Piece(String ref, int index, List<SpecificationDeviation> findings) {
+    private record Piece(BatchRef ref, int index, List<SpecificationDeviation> findings) {
         RefusedPiece against(GateRefusalReason reason) {
             return new RefusedPiece(ref, index, reason, findings);
         }
     }
 
-    private record Supply(String party, String supplier, String product, String part, List<String> refs) {
+    private record Supply(PartyId party, String supplier, ProductId product, String part, List<BatchRef> refs) {
         String key() {
             return party + "-" + product;
         }
@@ -60,7 +63,7 @@ public class SupplierRatingQueries {
      * @param heldAndNotRecalled with the scrapped ones, because scrapping a faulty lot does not excuse it
      * @param recalled the indices by batch
      */
-    private record Blocked(long held, long heldAndNotRecalled, Map<String, BitSet> recalled, long inStock) {
+    private record Blocked(long held, long heldAndNotRecalled, Map<BatchRef, BitSet> recalled, long inStock) {
         long recalledPieces() {
             return recalled.values().stream().mapToLong(BitSet::cardinality).sum();
         }
@@ -105,7 +108,7 @@ public class SupplierRatingQueries {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     public List<SupplierRatingFigures> all() {
         OrganisationId self = unitOfWork.user().organisation();
-        String brand = organisationDirectory.ownParty(self).map(Party::id).orElse("");
+        PartyId brand = organisationDirectory.ownParty(self).map(Party::id).orElse(PartyId.NONE);
         List<PartOrder> placed = partOrderService.placed();
         return databases.inTransaction(self, () -> {
             BlockedPartFinder marks = blockedPartsFactory.create(readModelQueries);
@@ -141,7 +144,7 @@ public class SupplierRatingQueries {
                                 .filter(GateRefusalReason::isAgainstPart)
                                 .findFirst()
                                 .map(new Piece(
-                                        row.getString("ref"),
+                                        new BatchRef(row.getString("ref")),
                                         row.getInt("item_index"),
                                         SpecificationDeviation.read(row.getString("findings")))::against))
                 .stream()
@@ -187,20 +190,20 @@ public class SupplierRatingQueries {
                 .list(
                         session,
                         row -> new Supply(
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 row.getString("name"),
-                                row.getString("product_id"),
+                                new ProductId(row.getString("product_id")),
                                 row.getString("part"),
                                 Sql.of("SELECT ref FROM part_draw WHERE allotment_id = ?", row.getString("id"))
-                                        .texts(session)));
+                                        .ids(session, BatchRef::new)));
     }
 
-    private Blocked blocked(BlockedPartFinder marks, Supply supply, String brand) {
+    private Blocked blocked(BlockedPartFinder marks, Supply supply, PartyId brand) {
         long held = 0;
         long heldAndNotRecalled = 0;
-        Map<String, BitSet> recalled = new TreeMap<>();
+        Map<BatchRef, BitSet> recalled = new TreeMap<>();
         long inStock = 0;
-        for (String ref : supply.refs()) {
+        for (BatchRef ref : supply.refs()) {
             for (ItemStateRun run :
                     marks.mayConcern(supply.product(), ref) ? readModelQueries.runs(ref) : List.<ItemStateRun>of()) {
                 ItemState state = run.state();
@@ -227,7 +230,7 @@ public class SupplierRatingQueries {
         return new Blocked(held, heldAndNotRecalled, recalled, inStock);
     }
 
-    private SupplierRatingFigures.Whereabouts whereabouts(Supply supply, String brand, Blocked blocked) {
+    private SupplierRatingFigures.Whereabouts whereabouts(Supply supply, PartyId brand, Blocked blocked) {
         WhereaboutsQueries.Counts counts = whereaboutsQueries.countFor(brand, supply.refs());
         long atGate = waitingPartQueries.countNotReceived(brand, supply.refs());
         long sentBack = Sql.of(
@@ -268,7 +271,7 @@ public class SupplierRatingQueries {
     }
 
     /** How many of these pieces of a batch came in. */
-    private long accepted(String ref, BitSet pieces) {
+    private long accepted(BatchRef ref, BitSet pieces) {
         return Sql.of(
                         "SELECT item_index FROM receiving_part WHERE ref = ? AND state = 'IN' AND item_index BETWEEN ? AND ?",
                         ref,

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.purchasing;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.link.SecretLink;
 import com.jitrace.app.organisation.link.SecretLinkHandler;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
@@ -35,7 +37,7 @@ class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkS
     public Optional<SupplierUploadLinkService.OpenLink> open(SecretLink link) {
 
         String[] names = link.subject().split("-", 3);
-        PartOrder.Key key = new PartOrder.Key(names[0], names[1], names[2]);
+        PartOrder.Key key = new PartOrder.Key(new PartyId(names[0]), new ProductId(names[1]), names[2]);
         return brandLinkUserContext
                 .actAsGrantor(link)
                 .flatMap(customer -> partOrderService
@@ -46,6 +48,6 @@ class SupplierUploadLinkHandler implements SecretLinkHandler<SupplierUploadLinkS
     }
 
     static String subjectOf(PartOrder.Key key) {
-        return String.join("-", key.party(), key.product(), key.number());
+        return String.join("-", key.party().value(), key.product().value(), key.number());
     }
 }

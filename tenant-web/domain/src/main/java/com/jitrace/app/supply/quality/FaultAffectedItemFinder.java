@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.PartHold;
@@ -128,10 +129,10 @@ class FaultAffectedItemFinder {
                 () -> ItemSet.of(targets.stream()
                         .filter(one -> one.scope().equals(PartHold.ITEMS))
                         .flatMap(one -> readModelQueries
-                                .batch(one.target())
+                                .batch(new BatchRef(one.target()))
                                 .flatMap(batch ->
                                         new IndexSpan(0, batch.count() - 1).and(new IndexSpan(one.first(), one.last())))
-                                .map(span -> ItemNumberRange.of(one.target(), span))
+                                .map(span -> ItemNumberRange.of(new BatchRef(one.target()), span))
                                 .stream())
                         .toList()));
         return affected(

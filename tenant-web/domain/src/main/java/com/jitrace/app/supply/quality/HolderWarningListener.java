@@ -2,6 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import com.google.zxing.Result;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -87,7 +88,7 @@ class HolderWarningListener implements DomainEventListener {
                         faultAffectedItemFinder.ofLift(
                                 brand, event.as(EntryCertifiedEvent.class).blockTime()),
                         "quality.stop-ended",
-                        "",
+                        PartyId.NONE,
                         event);
             default -> warnOfRecalls(brand, event.as(EntryCertifiedEvent.class).blockTime(), event);
         }
@@ -98,7 +99,7 @@ class HolderWarningListener implements DomainEventListener {
         ItemSet goods = faultAffectedItemFinder.ofHolds(
                 brand,
                 holds -> change.lifted() ? List.of(holds.target(change.hold())) : holds.placedWith(change.hold()));
-        warn(brand, goods, change.lifted() ? "quality.stop-ended" : "quality.held-inside", "", event);
+        warn(brand, goods, change.lifted() ? "quality.stop-ended" : "quality.held-inside", PartyId.NONE, event);
     }
 
     /** The entries of one block make one notification. */
@@ -107,7 +108,7 @@ class HolderWarningListener implements DomainEventListener {
                 brand,
                 faultAffectedItemFinder.ofRecalls(brand, flag -> flag.blockTime() == blockTime),
                 "quality.recalled-inside",
-                "",
+                PartyId.NONE,
                 new StoredEvent(
                         event.number(), event.type(), brand.value() + blockTime, event.happenedAt(), event.data()));
     }
@@ -128,7 +129,7 @@ class HolderWarningListener implements DomainEventListener {
     }
 
     /** @param author the party that knows already, or "" */
-    private void warn(OrganisationId brand, ItemSet goods, String kind, String author, StoredEvent event) {
+    private void warn(OrganisationId brand, ItemSet goods, String kind, PartyId author, StoredEvent event) {
         String brandName = organisationDirectory.find(brand).orElseThrow().name();
         whereUsedFinder
                 .spread(brand, TraceOrigin.of(goods))

@@ -61,7 +61,7 @@ class ManufacturerRecallListener implements DomainEventListener {
         EntryCertifiedEvent entry = event.as(EntryCertifiedEvent.class);
         if (organisationDirectory
                 .ownParty(customer)
-                .filter(own -> own.id().equals(entry.author()))
+                .filter(own -> own.id().value().equals(entry.author()))
                 .isPresent()) {
             // a read model that is being rebuilt would not have the recall
             projector.follow(customer);

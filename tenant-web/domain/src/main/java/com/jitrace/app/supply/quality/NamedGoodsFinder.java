@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.lot.LotNameLookup;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Resolves a text that names goods. A supplier finds goods that it made or shipped, a manufacturer those that it may see. Other goods give the same
@@ -64,7 +67,7 @@ class NamedGoodsFinder {
     }
 
     /** @param makers the supplier's parties; empty when a manufacturer asks */
-    Search find(OrganisationId self, String typed, Set<String> makers) {
+    Search find(OrganisationId self, String typed, Set<PartyId> makers) {
         String text = typed.trim();
         Optional<TraceOrigin> origin = traceService.find(text);
         // a supplier has a party for each of its manufacturers, so only its records can tell whether a number is
@@ -109,9 +112,9 @@ class NamedGoodsFinder {
      * Whether a number is ambiguous. For a manufacturer it must belong to one part number of one maker. A supplier searches its own records, where
      * it has a party for each of its manufacturers, so one part number for each party is unambiguous.
      */
-    static boolean severalLots(List<StoredPartRecord> records, Set<String> makers) {
+    static boolean severalLots(List<StoredPartRecord> records, Set<PartyId> makers) {
         Set<String> lots = new HashSet<>();
-        Set<String> authors = new HashSet<>();
+        Set<PartyId> authors = new HashSet<>();
         for (StoredPartRecord some : records) {
             authors.add(some.authorParty());
             lots.add(some.authorParty() + " " + some.productId());
@@ -127,18 +130,19 @@ class NamedGoodsFinder {
         return ItemNumberRange.read(text).map(items -> stretch(items.ref(), items.first(), items.last()));
     }
 
-    static QualityNoticeGoods stretch(String ref, int first, int last) {
+    static QualityNoticeGoods stretch(BatchRef ref, int first, int last) {
         return new QualityNoticeGoods("", List.of(new ItemNumberRange(ref, first, last)));
     }
 
-    private List<ItemNumberRange> own(ItemNumberRange some, Set<String> makers) {
+    private List<ItemNumberRange> own(ItemNumberRange some, Set<PartyId> makers) {
         IndexSpan span = some.span();
         List<IndexSpan> own = makers.isEmpty()
                 ? readModelQueries.runs(some.ref(), span.first(), span.last()).stream()
                         .filter(run -> !run.state().status().isEmpty())
                         .map(ItemStateRun::span)
                         .toList()
-                : readModelQueries.handled(some.ref(), span, makers);
+                : readModelQueries.handled(
+                        some.ref(), span, makers.stream().map(PartyId::value).collect(Collectors.toSet()));
         return own.stream().map(known -> ItemNumberRange.of(some.ref(), known)).toList();
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -20,11 +21,11 @@ public class NoticeDelivery {
     @SuppressWarnings("NullAway.Init")
     protected NoticeDelivery() {}
 
-    NoticeDelivery(String id, String noticeId, OrganisationId tenant, String party) {
+    NoticeDelivery(String id, String noticeId, OrganisationId tenant, PartyId party) {
         this.id = id;
         this.noticeId = noticeId;
         this.tenantId = tenant.value();
-        this.partyId = party;
+        this.partyId = party.value();
     }
 
     String id() {
@@ -36,8 +37,8 @@ public class NoticeDelivery {
     }
 
     /** The supplier's party for this manufacturer. */
-    String party() {
-        return partyId;
+    PartyId party() {
+        return new PartyId(partyId);
     }
 
     /** Milliseconds since 1970, UTC; 0 = not delivered yet. */

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.EmptyAsNullConverter;
 import com.jitrace.app.organisation.persistence.EpochDayConverter;
 import com.jitrace.app.organisation.persistence.EpochMillisConverter;
@@ -68,14 +69,14 @@ public class QualityClaim {
     QualityClaim(
             String id,
             String noticeId,
-            String partyId,
+            PartyId partyId,
             QualityClaimShareFinder.Share share,
             LocalDate dueDay,
             String sentBy,
             Instant now) {
         this.id = id;
         this.noticeId = noticeId;
-        this.partyId = partyId;
+        this.partyId = partyId.value();
 
         this.state = QualityClaimView.State.SENT;
         this.dueDay = dueDay;
@@ -111,8 +112,8 @@ public class QualityClaim {
         changedAt = now;
     }
 
-    String getPartyId() {
-        return partyId;
+    PartyId getPartyId() {
+        return new PartyId(partyId);
     }
 
     int getCorrections() {

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.SupplierManufacturerAccessService;
@@ -57,7 +59,7 @@ class QualityClaimRepository {
         QualityClaimView.State last = QualityClaimView.State.valueOf(row.getString("state"));
         return new QualityClaimView(
                 id,
-                row.getString("party_id"),
+                new PartyId(row.getString("party_id")),
                 row.getString("partner"),
                 row.getString("part"),
                 row.getString("items"),
@@ -125,12 +127,12 @@ class QualityClaimRepository {
     }
 
     /** The partners that have commissioned items of these batches on the chain. */
-    List<String> signingMakers(Set<String> refs) {
+    List<PartyId> signingMakers(Set<BatchRef> refs) {
         return Sql.of(
                         "SELECT DISTINCT author FROM (?) making WHERE ref IN (?) AND act = 'commission' AND author IN (SELECT party_id FROM partner)",
                         PartOriginQueries.makingSteps(),
                         refs)
-                .texts(session);
+                .ids(session, PartyId::new);
     }
 
     void add(QualityClaim claim) {

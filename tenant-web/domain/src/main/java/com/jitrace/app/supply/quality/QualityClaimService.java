@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -85,18 +86,18 @@ public class QualityClaimService {
     }
 
     private Outcome keep(QualityNotice notice, LocalDate due) {
-        Map<String, QualityClaimShareFinder.Share> shares = unclaimed(notice);
+        Map<PartyId, QualityClaimShareFinder.Share> shares = unclaimed(notice);
         shares.forEach((party, share) -> {
             String id = unitOfWork.newId();
             qualityClaimRepository.add(new QualityClaim(
                     id, notice.id(), party, share, due, unitOfWork.user().accountId(), clock.instant()));
-            eventPublisher.publish(new QualityClaimSentEvent(id, notice.id(), party, due.toString()));
+            eventPublisher.publish(new QualityClaimSentEvent(id, notice.id(), party.value(), due.toString()));
         });
         return shares.isEmpty() ? Outcome.NO_SUPPLIER : Outcome.SENT;
     }
 
-    private Map<String, QualityClaimShareFinder.Share> unclaimed(QualityNotice notice) {
-        Map<String, QualityClaimShareFinder.Share> shares =
+    private Map<PartyId, QualityClaimShareFinder.Share> unclaimed(QualityNotice notice) {
+        Map<PartyId, QualityClaimShareFinder.Share> shares =
                 qualityClaimShareFinder.find(qualityNoticeRepository.pieces(notice));
         qualityClaimRepository.ofNotice(notice.id()).forEach(claim -> shares.remove(claim.party()));
         return shares;

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
@@ -34,25 +35,26 @@ class QualityClaimShareFinder {
     }
 
     /** By the supplier's party. The chain does not name a supplier that never signs in, but its records do. */
-    Map<String, Share> find(ItemSet goods) {
-        Map<String, ItemSet> made = new TreeMap<>();
-        for (String party : qualityClaimRepository.signingMakers(goods.refs())) {
+    Map<PartyId, Share> find(ItemSet goods) {
+        Map<PartyId, ItemSet> made = new TreeMap<>();
+        for (PartyId party : qualityClaimRepository.signingMakers(goods.refs())) {
             made.put(
                     party,
                     goods.and(ItemSet.of(goods.stretches().stream()
-                            .flatMap(some -> readModelQueries.handled(some.ref(), some.span(), Set.of(party)).stream()
-                                    .map(span -> ItemNumberRange.of(some.ref(), span)))
+                            .flatMap(some ->
+                                    readModelQueries.handled(some.ref(), some.span(), Set.of(party.value())).stream()
+                                            .map(span -> ItemNumberRange.of(some.ref(), span)))
                             .toList())));
         }
         List<SupplierLot> lots = supplierLotQueries.of(goods);
         lots.forEach(lot -> made.merge(lot.party(), lot.items(), ItemSet::or));
         made.values().removeIf(ItemSet::isEmpty);
-        Map<String, Share> shares = new TreeMap<>();
+        Map<PartyId, Share> shares = new TreeMap<>();
         made.forEach((party, items) -> shares.put(party, new Share(items, numbers(lots, party))));
         return shares;
     }
 
-    private static String numbers(List<SupplierLot> lots, String party) {
+    private static String numbers(List<SupplierLot> lots, PartyId party) {
         String all = lots.stream()
                 .filter(lot -> lot.party().equals(party) && !lot.number().isEmpty())
                 .map(SupplierLot::number)

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.ItemNumberRange;
 import java.time.LocalDate;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record QualityClaimView(
         String id,
-        String party,
+        PartyId party,
         String partner,
         String part,
         String items,

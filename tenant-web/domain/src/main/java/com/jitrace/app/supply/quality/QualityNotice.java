@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
@@ -74,9 +75,9 @@ public class QualityNotice {
     }
 
     /** The copy for another organisation, with another id, from the party as which this organisation works for it, and without the author's name. */
-    QualityNotice told(String otherId, String party, long now) {
+    QualityNotice told(String otherId, PartyId party, long now) {
         QualityNotice told = new QualityNotice(otherId, about, "", finding(), "", now);
-        told.fromParty = party;
+        told.fromParty = party.value();
         told.writtenAt = writtenAt;
         return told;
     }
@@ -87,8 +88,8 @@ public class QualityNotice {
     }
 
     /** The supplier's party, or "" when this organisation wrote it. */
-    public String fromParty() {
-        return fromParty;
+    public PartyId fromParty() {
+        return new PartyId(fromParty);
     }
 
     /** The goods as the author named them. */
@@ -145,8 +146,8 @@ public class QualityNotice {
     }
 
     /** Marks it as the warning of a maker whose goods came under their own codes, from this supplier. */
-    QualityNotice passedOn(String party, String sourceHash, String causeHash) {
-        fromParty = party;
+    QualityNotice passedOn(PartyId party, String sourceHash, String causeHash) {
+        fromParty = party.value();
         source = sourceHash;
         cause = causeHash;
         return this;

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -72,7 +73,7 @@ class QualityNoticeCopyListener implements DomainEventListener {
     /** The copy has an id that was chosen before, so a repetition after a crash finds it. */
     private boolean copy(OrganisationId supplier, QualityNoticeRepository.Message message) {
         NoticeDelivery delivery = message.delivery();
-        String party = organisationDirectory.brandParty(delivery.tenant());
+        PartyId party = organisationDirectory.brandParty(delivery.tenant());
         String supplierName = organisationDirectory.find(supplier).orElseThrow().name();
         WhereUsedFinder.Spread spread =
                 whereUsedFinder.spread(delivery.tenant(), new TraceOrigin("", "", message.items()));

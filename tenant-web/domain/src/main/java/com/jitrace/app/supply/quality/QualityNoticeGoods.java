@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.trace.TraceOrigin;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ public record QualityNoticeGoods(String lot, List<ItemNumberRange> items) {
 
     /** The goods that are also in the other ranges. */
     QualityNoticeGoods within(List<ItemNumberRange> others) {
-        Map<String, BitSet> named = bits(items);
-        Map<String, BitSet> known = bits(others);
+        Map<BatchRef, BitSet> named = bits(items);
+        Map<BatchRef, BitSet> known = bits(others);
         List<ItemNumberRange> both = new ArrayList<>();
         named.forEach((ref, bits) -> {
             bits.and(known.getOrDefault(ref, new BitSet()));
@@ -39,8 +40,8 @@ public record QualityNoticeGoods(String lot, List<ItemNumberRange> items) {
         return new QualityNoticeGoods(lot, both);
     }
 
-    private static Map<String, BitSet> bits(List<ItemNumberRange> stretches) {
-        Map<String, BitSet> bits = new TreeMap<>();
+    private static Map<BatchRef, BitSet> bits(List<ItemNumberRange> stretches) {
+        Map<BatchRef, BitSet> bits = new TreeMap<>();
         stretches.forEach(
                 some -> bits.computeIfAbsent(some.ref(), ref -> new BitSet()).set(some.first(), some.last() + 1));
         return bits;

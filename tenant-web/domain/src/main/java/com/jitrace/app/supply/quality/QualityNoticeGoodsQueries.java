@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -27,7 +28,7 @@ class QualityNoticeGoodsQueries {
         }
         return itemRunRepository.bounds(Sql.of("r.ref = ?", text)).stream()
                 .map(items -> ItemStateRun.spansOf(items).getFirst())
-                .map(span -> NamedGoodsFinder.stretch(text, span.first(), span.last()))
+                .map(span -> NamedGoodsFinder.stretch(new BatchRef(text), span.first(), span.last()))
                 .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -29,7 +30,7 @@ public class QualityNoticeItems {
     QualityNoticeItems(String notice, int place, String telling, ItemNumberRange items) {
         this.id = new Id(notice, place);
         this.tellingId = telling;
-        this.ref = items.ref();
+        this.ref = items.ref().value();
         this.firstIndex = items.first();
         this.lastIndex = items.last();
     }
@@ -40,6 +41,6 @@ public class QualityNoticeItems {
     }
 
     ItemNumberRange stretch() {
-        return new ItemNumberRange(ref, firstIndex, lastIndex);
+        return new ItemNumberRange(new BatchRef(ref), firstIndex, lastIndex);
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.persistence.RowLocks;
@@ -163,12 +164,14 @@ class QualityNoticeRepository {
 
     /** Without entities, because a maker's warning can have any number of ranges. */
     ItemSet pieces(QualityNotice notice) {
-        return ItemSet.of(
-                Sql.of("SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
-                        .list(
-                                session,
-                                row -> new ItemNumberRange(
-                                        row.getString("ref"), row.getInt("first_index"), row.getInt("last_index"))));
+        return ItemSet.of(Sql.of(
+                        "SELECT ref, first_index, last_index FROM quality_notice_item WHERE notice_id = ?", notice.id())
+                .list(
+                        session,
+                        row -> new ItemNumberRange(
+                                new BatchRef(row.getString("ref")),
+                                row.getInt("first_index"),
+                                row.getInt("last_index"))));
     }
 
     void replaceItems(QualityNotice notice, ItemSet items) {

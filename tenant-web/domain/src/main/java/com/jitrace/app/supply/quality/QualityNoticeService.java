@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -89,7 +90,7 @@ public class QualityNoticeService {
     /** @param customers none for a notice about the organisation's own goods */
     private Outcome give(String about, DefectAndRemedyText finding, List<Party> customers) {
         SignedInUser who = unitOfWork.user();
-        Set<String> makers = customers.stream().map(Party::id).collect(Collectors.toSet());
+        Set<PartyId> makers = customers.stream().map(Party::id).collect(Collectors.toSet());
         NamedGoodsFinder.Search search = named.find(who.organisation(), about, makers);
         if (!(search instanceof NamedGoodsFinder.Found found)) {
             return new NotGiven(
@@ -127,7 +128,7 @@ public class QualityNoticeService {
         qualityNoticeRepository.insert(notice);
         int place = 0;
         for (Map.Entry<OrganisationId, List<ItemNumberRange>> share : shares.entrySet()) {
-            String party = customers.stream()
+            PartyId party = customers.stream()
                     .filter(one -> one.tenant().equals(share.getKey()))
                     .findFirst()
                     .orElseThrow()

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -109,7 +110,7 @@ public class QualityNoticeWideningService {
         SignedInUser who = unitOfWork.user();
         complaintRepository.add(
                 notice.id(), new QualityNoticeAddition(title, added.count(), who.displayName(), unitOfWork.now()));
-        Map<String, QualityClaimShareFinder.Share> shares = qualityClaimShareFinder.find(all);
+        Map<PartyId, QualityClaimShareFinder.Share> shares = qualityClaimShareFinder.find(all);
         qualityClaimRepository.lockAll(notice.id()).stream()
                 .filter(QualityClaim::awaitsAnswer)
                 .forEach(claim ->
@@ -150,7 +151,7 @@ public class QualityNoticeWideningService {
         } else if (all.stretches().size() > QualityNoticeGoods.STRETCHES_MAX) {
             return Optional.of("quality.add.too-many");
         }
-        Set<String> makers = qualityClaimShareFinder.find(added).keySet();
+        Set<PartyId> makers = qualityClaimShareFinder.find(added).keySet();
         return qualityClaimRepository.lockAll(notice.id()).stream()
                         .anyMatch(claim -> !claim.awaitsAnswer() && makers.contains(claim.getPartyId()))
                 ? Optional.of("quality.add.answered")

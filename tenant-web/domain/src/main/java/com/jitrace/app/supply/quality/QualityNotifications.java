@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.notification.NotificationCreator;
@@ -40,7 +41,7 @@ class QualityNotifications {
                 .on(
                         QualityClaimSentEvent.TYPE,
                         QualityClaimSentEvent.class,
-                        sent -> new NotificationRecipients.AtSupplier(sent.supplier())
+                        sent -> new NotificationRecipients.AtSupplier(new PartyId(sent.supplier()))
                                 .get("quality.claimed", sent.due(), "/console/claim.xhtml?id=" + sent.claim()))
                 .on(
                         ComplaintAssignedEvent.TYPE,

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.StandInItemMapping;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
 import com.jitrace.app.goods.supplied.SupplyLinksChangedEvent;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
@@ -88,7 +90,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
 
     @Override
     public Result handle(OrganisationId brand, StoredEvent event) {
-        List<String> parties = databases.readOnly(brand, supplyLinkRepository::parties);
+        List<PartyId> parties = databases.readOnly(brand, supplyLinkRepository::parties);
         if (parties.isEmpty()) {
             return Result.DONE;
         }
@@ -96,7 +98,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
         projector.follow(brand);
         List<SuppliedGoodsWarning> warnings = faultAffectedItemFinder.all(brand);
         Result result = Result.DONE;
-        for (String party : parties) {
+        for (PartyId party : parties) {
             try {
                 organisationDirectory
                         .partyById(party)
@@ -144,7 +146,7 @@ class SuppliedGoodsWarningListener implements DomainEventListener {
     }
 
     private static ItemSet standIns(List<StandInItemMapping> links, ItemSet items) {
-        Map<String, BitSet> byRef = items.refs().stream().collect(Collectors.toMap(ref -> ref, items::indices));
+        Map<BatchRef, BitSet> byRef = items.refs().stream().collect(Collectors.toMap(ref -> ref, items::indices));
         return ItemSet.of(links.stream()
                 .flatMap(pairs -> Stream.ofNullable(byRef.get(pairs.ref()))
                         .flatMap(warned ->

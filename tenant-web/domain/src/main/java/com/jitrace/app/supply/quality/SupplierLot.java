@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.ItemNumberRange;
 
 /**
@@ -11,7 +12,7 @@ import com.jitrace.app.text.ItemNumberRange;
  * @param part the name of the part number
  * @param items those that were asked about, which need not be the whole lot
  */
-public record SupplierLot(String number, String party, String supplier, String part, ItemSet items) {
+public record SupplierLot(String number, PartyId party, String supplier, String part, ItemSet items) {
     /** Names the whole lot wherever goods are named. */
     public String reference() {
         ItemNumberRange first = items.stretches().getFirst();

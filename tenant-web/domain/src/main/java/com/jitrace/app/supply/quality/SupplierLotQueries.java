@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.quality;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.text.IndexSpan;
@@ -21,11 +24,11 @@ class SupplierLotQueries {
 
     private record Row(
             String number,
-            String party,
+            PartyId party,
             String supplier,
-            String productId,
+            ProductId productId,
             String part,
-            String ref,
+            BatchRef ref,
             int firstIndex,
             int lastIndex) {}
 
@@ -62,7 +65,7 @@ class SupplierLotQueries {
         return new SupplierLot(any.number(), any.party(), any.supplier(), any.part(), recorded.and(among));
     }
 
-    private List<Row> records(String ref, BitSet items) {
+    private List<Row> records(BatchRef ref, BitSet items) {
         return Sql.of(
                         """
                 SELECT IF(r.lot = '', r.serial, r.lot) AS number, r.author_party AS party, s.name AS supplier, r.product_id,
@@ -90,7 +93,7 @@ class SupplierLotQueries {
 
     private ItemSet contents(ItemSet items) {
         List<ItemNumberRange> parts = new ArrayList<>();
-        for (String ref : items.refs()) {
+        for (BatchRef ref : items.refs()) {
             BitSet wholes = items.indices(ref);
             partQueries.codedContents(ref, new IndexSpan(wholes.nextSetBit(0), wholes.length() - 1)).stream()
                     .filter(some -> wholes.get(some.item()))

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -55,10 +57,10 @@ class ActiveRecallReader {
         List<CertifiedRecall> flags = recall.inForce();
         CertifiedRecall first = flags.getFirst();
         RecallScope scope = RecalledGoodsNames.scope(flags);
-        Map<String, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
+        Map<PartyId, RecallProgress.Reply> answers = recallAnswerRepository.replies(recall.flags()).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (older, newer) -> newer));
         RecallAffectedItemFinder finder = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries);
-        Map<String, RecallProgress.Reply> withArrivals = new HashMap<>(answers);
+        Map<PartyId, RecallProgress.Reply> withArrivals = new HashMap<>(answers);
         withArrivals.replaceAll((party, reply) -> reply.withArrived(finder.arrivedAfter(scope, party, reply.at())));
         return new RecallProgress(
                 recall.id(),
@@ -71,13 +73,14 @@ class ActiveRecallReader {
 
     private RecallImpact impact(RecallAffectedItemFinder finder, List<CertifiedRecall> flags) {
         RecallImpact impact = finder.of(RecalledGoodsNames.scope(flags)).orElse(RecallImpact.NOTHING);
-        List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of("");
-        Map<String, BitSet> covered =
+        List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of(PartyId.NONE);
+        Map<BatchRef, BitSet> covered =
                 sales.isEmpty() ? Map.of() : recallQueries.coverageOf(flags).items();
         for (RecalledSaleOffChainFinder.Open open : sales) {
             BitSet items = (BitSet) open.items().clone();
-            items.and(covered.getOrDefault(open.sale().ref(), new BitSet()));
-            impact = impact.withSale(open.sale().seller(), open.sale().region(), items.cardinality());
+            items.and(covered.getOrDefault(new BatchRef(open.sale().ref()), new BitSet()));
+            impact = impact.withSale(
+                    new PartyId(open.sale().seller()), open.sale().region(), items.cardinality());
         }
         return impact;
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.trace.LotChoice;
@@ -120,7 +121,7 @@ public class AssemblyRecallService {
     /** Divides the items into scopes that one entry can name. */
     static List<RecallScope> scopes(List<ItemNumberRange> affected) {
         List<RecallScope> scopes = new ArrayList<>();
-        Map<String, List<IndexRanges.Range>> open = new TreeMap<>();
+        Map<BatchRef, List<IndexRanges.Range>> open = new TreeMap<>();
         int ranges = 0;
         int items = 0;
         for (ItemNumberRange stretch : affected) {
@@ -144,9 +145,9 @@ public class AssemblyRecallService {
         return scopes;
     }
 
-    private static RecallScope scope(Map<String, List<IndexRanges.Range>> open) {
+    private static RecallScope scope(Map<BatchRef, List<IndexRanges.Range>> open) {
         return new RecallScope.OfItems(open.entrySet().stream()
-                .map(e -> new BatchItems(e.getKey(), new IndexRanges(e.getValue())))
+                .map(e -> new BatchItems(e.getKey().value(), new IndexRanges(e.getValue())))
                 .toList());
     }
 }

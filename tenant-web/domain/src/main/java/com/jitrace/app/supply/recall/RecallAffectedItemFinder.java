@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -39,7 +42,7 @@ final class RecallAffectedItemFinder {
     /** The effect of a recall with these scopes, which do not overlap; empty without any, or when the chain lacks the goods of one. */
     Optional<RecallImpact> of(List<RecallScope> scopes) {
         RecallImpact effect = RecallImpact.NOTHING;
-        Map<String, NavigableMap<Integer, OpenedItem>> opened = new HashMap<>();
+        Map<BatchRef, NavigableMap<Integer, OpenedItem>> opened = new HashMap<>();
         for (RecallScope scope : scopes) {
             Optional<List<ItemNumberRange>> spans = spans(scope);
             if (spans.isEmpty()) {
@@ -55,7 +58,7 @@ final class RecallAffectedItemFinder {
         return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
     }
 
-    private NavigableMap<Integer, OpenedItem> openedByIndex(String ref) {
+    private NavigableMap<Integer, OpenedItem> openedByIndex(BatchRef ref) {
         NavigableMap<Integer, OpenedItem> byIndex = new TreeMap<>();
         readModelQueries.openedItems(ref).forEach(item -> byIndex.put(item.itemIndex(), item));
         return byIndex;
@@ -75,9 +78,9 @@ final class RecallAffectedItemFinder {
     }
 
     /** How many of the covered items this party has now, and got after this time. */
-    long arrivedAfter(RecallScope scope, String party, long time) {
+    long arrivedAfter(RecallScope scope, PartyId party, long time) {
         long count = 0;
-        for (Map.Entry<String, BitSet> batch : indices(scope).entrySet()) {
+        for (Map.Entry<BatchRef, BitSet> batch : indices(scope).entrySet()) {
             BitSet arrived = new BitSet();
             readModelQueries
                     .arrivedAfter(batch.getKey(), party, time)
@@ -96,8 +99,8 @@ final class RecallAffectedItemFinder {
     }
 
     /** The indices of the covered items, by batch. */
-    Map<String, BitSet> indices(RecallScope scope) {
-        Map<String, BitSet> all = new HashMap<>();
+    Map<BatchRef, BitSet> indices(RecallScope scope) {
+        Map<BatchRef, BitSet> all = new HashMap<>();
         for (ItemNumberRange span : spans(scope).orElse(List.of())) {
             all.computeIfAbsent(span.ref(), ref -> new BitSet()).set(span.first(), span.last() + 1);
         }
@@ -107,12 +110,12 @@ final class RecallAffectedItemFinder {
     private Optional<List<ItemNumberRange>> spans(RecallScope scope) {
         if (scope instanceof RecallScope.OfProduct product) {
             return readModelQueries
-                    .product(product.product())
+                    .product(new ProductId(product.product()))
                     .map(known -> readModelQueries.batchesOf(known.id()).stream()
                             .map(RecallAffectedItemFinder::whole)
                             .toList());
         } else if (scope instanceof RecallScope.OfBatch batch) {
-            return readModelQueries.batch(batch.batch()).map(known -> List.of(whole(known)));
+            return readModelQueries.batch(new BatchRef(batch.batch())).map(known -> List.of(whole(known)));
         } else if (scope instanceof RecallScope.OfItems some) {
             return items(some.items());
         } else if (scope instanceof RecallScope.OfLot lot) {
@@ -140,12 +143,12 @@ final class RecallAffectedItemFinder {
     private Optional<List<ItemNumberRange>> items(List<BatchItems> items) {
         List<ItemNumberRange> spans = new ArrayList<>();
         for (BatchItems ofBatch : items) {
-            Optional<CertifiedBatch> batch = readModelQueries.batch(ofBatch.batch());
+            Optional<CertifiedBatch> batch = readModelQueries.batch(new BatchRef(ofBatch.batch()));
             for (IndexRanges.Range range : ofBatch.ranges().ranges()) {
                 if (batch.isEmpty() || range.last() >= batch.get().count()) {
                     return Optional.empty();
                 }
-                spans.add(new ItemNumberRange(ofBatch.batch(), range.first(), range.last()));
+                spans.add(new ItemNumberRange(new BatchRef(ofBatch.batch()), range.first(), range.last()));
             }
         }
         return Optional.of(spans);

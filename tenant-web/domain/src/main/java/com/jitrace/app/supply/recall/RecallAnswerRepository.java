@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import jakarta.enterprise.context.Dependent;
@@ -19,7 +20,7 @@ class RecallAnswerRepository {
         this.session = session;
     }
 
-    void store(long recall, String party, RecallProgress.Answer answer, long items, long now) {
+    void store(long recall, PartyId party, RecallProgress.Answer answer, long items, long now) {
         Sql.of(
                         "REPLACE INTO recall_answer (leaf_index, party_id, answer, items, answered_at) VALUES (?, ?, ?, ?, ?)",
                         recall,
@@ -30,7 +31,7 @@ class RecallAnswerRepository {
                 .execute(session);
     }
 
-    List<Map.Entry<String, RecallProgress.Reply>> replies(List<CertifiedRecall> flags) {
+    List<Map.Entry<PartyId, RecallProgress.Reply>> replies(List<CertifiedRecall> flags) {
         return Sql.of(
                         "SELECT party_id, answer, items, answered_at FROM recall_answer WHERE leaf_index IN (?) ORDER BY answered_at",
                         flags.stream()
@@ -40,7 +41,7 @@ class RecallAnswerRepository {
                 .list(
                         session,
                         row -> Map.entry(
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 new RecallProgress.Reply(
                                         RecallProgress.Answer.valueOf(row.getString("answer")),
                                         row.getLong("items"),

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -27,7 +28,7 @@ public class RecallAnswerService {
      * @param subject "" for a supplier, because a recall can name the items that its parts went into
      */
     public record HolderQuestion(
-            String party,
+            PartyId party,
             long recall,
             String brand,
             String subject,
@@ -74,7 +75,7 @@ public class RecallAnswerService {
 
     /** Stores or changes the answer; false when this organisation is not asked about such a recall. */
     @Allowed({Role.DISTRIBUTOR, Role.SUPPLIER})
-    public boolean answer(String party, long recall, RecallProgress.Answer answer) {
+    public boolean answer(PartyId party, long recall, RecallProgress.Answer answer) {
         Optional<Party> own = parties().filter(one -> one.id().equals(party)).findFirst();
         List<HolderQuestion> asked =
                 own.map(one -> questions(one, id -> id == recall)).orElse(List.of());
@@ -96,7 +97,7 @@ public class RecallAnswerService {
                 .find(party.tenant())
                 .map(Organisation::name)
                 .orElse("");
-        List<String> brandParties = organisationDirectory.ownParty(party.tenant()).map(Party::id).stream()
+        List<PartyId> brandParties = organisationDirectory.ownParty(party.tenant()).map(Party::id).stream()
                 .toList();
         List<HolderQuestion> all = new ArrayList<>();
         for (RecallProgress one : databases.inTransaction(party.tenant(), () -> activeRecallReader.read(wanted))) {
@@ -105,7 +106,8 @@ public class RecallAnswerService {
             long items = one.effect()
                     .answeredFor(brandParties)
                     .getOrDefault(
-                            party.id(), reply.map(RecallProgress.Reply::items).orElse(0L));
+                            party.id().value(),
+                            reply.map(RecallProgress.Reply::items).orElse(0L));
             if (items > 0) {
                 String subject = user.required().has(Role.DISTRIBUTOR) ? one.subject() : "";
                 all.add(new HolderQuestion(party.id(), one.id(), brand, subject, one.notice(), items, reply));

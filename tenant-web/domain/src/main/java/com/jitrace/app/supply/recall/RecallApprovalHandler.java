@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
@@ -47,8 +48,12 @@ public class RecallApprovalHandler implements ApprovalHandler {
         List<Statement> recalls = scopes(content)
                 .<Statement>map(scope -> new RecallStatement(scope, Optional.of(REASON), notice))
                 .toList();
-        long row =
-                outbox.add(decider.organisation(), content.text(RecallService.BRAND_PARTY), "recall", decider, recalls);
+        long row = outbox.add(
+                decider.organisation(),
+                new PartyId(content.text(RecallService.BRAND_PARTY)),
+                "recall",
+                decider,
+                recalls);
         return new Executed("submission:" + row);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.chain.entry.ItemReference;
 import java.util.BitSet;
 import java.util.Map;
@@ -10,10 +11,10 @@ import java.util.Map;
  * @param blockTime when it was published; a partial lifting changes neither this nor its document
  * @param items their indices, by batch
  */
-public record RecallCoverage(long blockTime, String document, Map<String, BitSet> items) {
+public record RecallCoverage(long blockTime, String document, Map<BatchRef, BitSet> items) {
 
     public boolean covers(ItemReference item) {
-        BitSet indices = items.get(item.batch());
+        BitSet indices = items.get(new BatchRef(item.batch()));
         return indices != null && indices.get(item.index());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
@@ -31,7 +32,7 @@ public record RecallImpact(
         Map<Leg, Long> shipped,
         Map<String, Long> sold) {
     /** The party ids of a shipment's sender and addressee. */
-    public record Leg(String from, String to) {}
+    public record Leg(PartyId from, PartyId to) {}
 
     static final RecallImpact NOTHING = new RecallImpact(0, 0, 0, 0, 0, Map.of(), Map.of(), Map.of());
 
@@ -51,31 +52,31 @@ public record RecallImpact(
     }
 
     /** The unsold items by the party that answers for them: their holder, also while they travel back to one of the brand's own parties. */
-    public Map<String, Long> answeredFor(Collection<String> brandParties) {
+    public Map<String, Long> answeredFor(Collection<PartyId> brandParties) {
         Map<String, Long> items = new HashMap<>(held);
         shipped.forEach((leg, count) -> {
             if (brandParties.contains(leg.to())) {
-                items.merge(leg.from(), count, Long::sum);
+                items.merge(leg.from().value(), count, Long::sum);
             }
         });
         return items;
     }
 
     /** The items on the way to partners, by addressee. */
-    public Map<String, Long> expectedByPartners(Collection<String> brandParties) {
+    public Map<PartyId, Long> expectedByPartners(Collection<PartyId> brandParties) {
         return shipped.entrySet().stream()
                 .filter(one -> !brandParties.contains(one.getKey().to()))
                 .collect(Collectors.toMap(one -> one.getKey().to(), Map.Entry::getValue, Long::sum));
     }
 
     /** Counts items as sold that the chain still has in their seller's stock. */
-    RecallImpact withSale(String seller, String region, long count) {
-        long moved = Math.min(count, held.getOrDefault(seller, 0L));
+    RecallImpact withSale(PartyId seller, String region, long count) {
+        long moved = Math.min(count, held.getOrDefault(seller.value(), 0L));
         if (moved == 0) {
             return this;
         }
-        Map<String, Long> left = plus(held, seller, -moved);
-        left.remove(seller, 0L);
+        Map<String, Long> left = plus(held, seller.value(), -moved);
+        left.remove(seller.value(), 0L);
         return new RecallImpact(
                 items, notReleased, onTheWay, builtIn, cancelled, left, shipped, plus(sold, region, moved));
     }
@@ -121,7 +122,7 @@ public record RecallImpact(
                                 onTheWay,
                                 builtIn,
                                 cancelled,
-                                plus(held, state.custodian(), count),
+                                plus(held, state.custodian().value(), count),
                                 shipped,
                                 sold)
                         : new RecallImpact(

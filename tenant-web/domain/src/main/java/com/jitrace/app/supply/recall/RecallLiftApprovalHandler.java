@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalHandler;
@@ -40,7 +41,8 @@ public class RecallLiftApprovalHandler implements ApprovalHandler {
         List<Statement> lifts = RecallApprovalHandler.scopes(content)
                 .<Statement>map(scope -> new LiftRecallStatement(scope, Optional.empty(), Optional.empty()))
                 .toList();
-        long row = outbox.add(decider.organisation(), content.text(RecallService.BRAND_PARTY), "lift", decider, lifts);
+        long row = outbox.add(
+                decider.organisation(), new PartyId(content.text(RecallService.BRAND_PARTY)), "lift", decider, lifts);
         return new Executed("submission:" + row);
     }
 }

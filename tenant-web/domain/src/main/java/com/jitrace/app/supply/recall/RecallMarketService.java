@@ -4,6 +4,7 @@ import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Countries;
 import com.jitrace.app.geo.MarketLanguages;
 import com.jitrace.app.goods.translation.BrandTextTranslationRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -75,7 +76,7 @@ public class RecallMarketService {
     private List<String> countries(List<RecallScope> scopes) {
         Set<ItemState> states =
                 new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).states(scopes);
-        Set<String> holders = states.stream()
+        Set<PartyId> holders = states.stream()
                 .filter(state -> state.status().equals(ItemState.RELEASED))
                 .map(state -> state.addressee().isEmpty() ? state.custodian() : state.addressee())
                 .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.PartyId;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public record RecallProgress(
         String subject,
         Optional<RecallNotice> notice,
         RecallImpact effect,
-        Map<String, Reply> answers,
+        Map<PartyId, Reply> answers,
         long liftedItems) {
     /** What a holder did with the items. */
     public enum Answer {

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
@@ -118,13 +120,15 @@ public class RecallQueries {
                         .indices(RecalledGoodsNames.scope(flags)));
     }
 
-    private Stream<String> ids(RecallScope scope) {
+    private Stream<ProductId> ids(RecallScope scope) {
         return switch (scope) {
-            case RecallScope.OfProduct product -> Stream.of(product.product());
+            case RecallScope.OfProduct product -> Stream.of(new ProductId(product.product()));
             case RecallScope.OfLot lot -> findLot(lot.lot()).stream().map(CertifiedLot::productId);
-            case RecallScope.OfBatch batch -> batchLotAndProductQueries.ofBatches(Stream.of(batch.batch()));
+            case RecallScope.OfBatch batch ->
+                batchLotAndProductQueries.ofBatches(Stream.of(new BatchRef(batch.batch())));
             case RecallScope.OfItems some ->
-                batchLotAndProductQueries.ofBatches(some.items().stream().map(BatchItems::batch));
+                batchLotAndProductQueries.ofBatches(
+                        some.items().stream().map(BatchItems::batch).map(BatchRef::new));
             case RecallScope.OfUnit unit ->
                 batchLotAndProductQueries.ofBatches(
                         unitRepository.packings(unit.unit()).stream().map(step -> step.ref()));

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.ItemNumberRange;
@@ -39,7 +40,7 @@ class RecallScopeResolver {
         ItemSet recalled = ItemSet.of(inForce.stream()
                 .filter(flag -> flag.target().scope().equals("items") && (emptied || notices.contains(flag.doc())))
                 .map(flag -> new ItemNumberRange(
-                        flag.target().target(),
+                        new BatchRef(flag.target().target()),
                         flag.target().first(),
                         flag.target().last()))
                 .toList());

@@ -3,6 +3,8 @@ package com.jitrace.app.supply.recall;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -110,7 +112,7 @@ public class RecallService {
      *
      * @param product keeps to the lot of this product
      */
-    public List<RecallScope> named(String lotOrUnit, Optional<String> product) {
+    public List<RecallScope> named(String lotOrUnit, Optional<ProductId> product) {
         List<RecallScope> own = unitOfWork.inTransaction(() -> recalledGoodsNames.named(lotOrUnit.trim(), product));
         if (!own.isEmpty()) {
             return own;
@@ -121,7 +123,7 @@ public class RecallService {
     }
 
     /** Whether a number without a product leaves open whose lot is to be recalled, because several makers use it. */
-    public boolean isAmbiguous(String lot, Optional<String> product) {
+    public boolean isAmbiguous(String lot, Optional<ProductId> product) {
         return product.isEmpty() && !lot.isBlank() && !traceService.choices(lot).isEmpty();
     }
 
@@ -135,7 +137,7 @@ public class RecallService {
     }
 
     /** The GTIN of a product, with which its recall is confirmed; empty when this brand has no such product. */
-    public Optional<String> gtin(String product) {
+    public Optional<String> gtin(ProductId product) {
         return unitOfWork.inTransaction(() -> recalledGoodsNames.gtin(product));
     }
 
@@ -162,7 +164,7 @@ public class RecallService {
         return switch (scope) {
             case RecallScope.OfLot lot -> Stream.of(lot.lot());
             case RecallScope.OfProduct product ->
-                lotRepository.of(product.product()).stream().map(ProductionLot::id);
+                lotRepository.of(new ProductId(product.product())).stream().map(ProductionLot::id);
             default -> Stream.empty();
         };
     }
@@ -170,7 +172,7 @@ public class RecallService {
     /** Requests recalls for all these scopes and runs the occasion's own writes, all in one transaction. */
     Together askTogether(List<RecallScope> scopes, RecallNotice notice, AssemblyRecallService.Occasion occasion) {
         SignedInUser who = unitOfWork.user();
-        String party = organisationDirectory.brandParty(who.organisation());
+        PartyId party = organisationDirectory.brandParty(who.organisation());
         return databases.inTransaction(who.organisation(), () -> {
             Optional<String> refused = occasion.refuse();
             if (refused.isPresent()) {
@@ -193,8 +195,10 @@ public class RecallService {
         });
     }
 
-    private static CanonicalJson content(CanonicalJson words, String party, RecallImpact effect, RecallScope scope) {
-        return words.with(BRAND_PARTY, party).with("items", effect.items()).with(SCOPE, RecallScope.write(scope));
+    private static CanonicalJson content(CanonicalJson words, PartyId party, RecallImpact effect, RecallScope scope) {
+        return words.with(BRAND_PARTY, party.value())
+                .with("items", effect.items())
+                .with(SCOPE, RecallScope.write(scope));
     }
 
     /** Requests the lifting of a recall. */
@@ -204,7 +208,7 @@ public class RecallService {
 
     private Asking ask(String kind, List<RecallScope> scopes, Supplier<CanonicalJson> words) {
         SignedInUser who = unitOfWork.user();
-        String party = organisationDirectory.brandParty(who.organisation());
+        PartyId party = organisationDirectory.brandParty(who.organisation());
         return databases.inTransaction(who.organisation(), () -> {
             Optional<RecallImpact> effect =
                     new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries).of(scopes);

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.chain.entry.IndexRanges;
@@ -52,7 +54,8 @@ class RecalledGoodsNames {
             default ->
                 new RecallScope.OfItems(new GoodsSelection.OfRanges(flags.stream()
                                 .map(CertifiedRecall::target)
-                                .map(items -> new GoodsSelection.Range(items.target(), items.first(), items.last()))
+                                .map(items -> new GoodsSelection.Range(
+                                        new BatchRef(items.target()), items.first(), items.last()))
                                 .toList())
                         .items());
         };
@@ -61,7 +64,10 @@ class RecalledGoodsNames {
     /** The goods in words for pages, where items are counted from 1. */
     String subject(RecallScope scope) {
         if (scope instanceof RecallScope.OfProduct product) {
-            return productRepository.find(product.product()).map(Product::name).orElse(product.product());
+            return productRepository
+                    .find(new ProductId(product.product()))
+                    .map(Product::name)
+                    .orElse(product.product());
         } else if (scope instanceof RecallScope.OfLot lot) {
             return lotRepository.label(lot.lot()).orElse(lot.lot());
         } else if (scope instanceof RecallScope.OfUnit unit) {
@@ -87,7 +93,7 @@ class RecalledGoodsNames {
     /**
      * The lots with this label, of all products or of one; otherwise the unit with this SSCC or id, and the items that were in it and have left it.
      */
-    List<RecallScope> named(String label, Optional<String> product) {
+    List<RecallScope> named(String label, Optional<ProductId> product) {
         List<RecallScope> found = lotRepository.labelled(label).stream()
                 .filter(lot -> product.map(lot.productId()::equals).orElse(true))
                 .filter(lot -> batchLotAndProductQueries.findLot(lot.id()).isPresent())
@@ -102,7 +108,7 @@ class RecalledGoodsNames {
     }
 
     /** The GTIN of a product; empty when the brand has none with this id. */
-    Optional<String> gtin(String product) {
+    Optional<String> gtin(ProductId product) {
         return productRepository.find(product).map(Product::gtin);
     }
 }

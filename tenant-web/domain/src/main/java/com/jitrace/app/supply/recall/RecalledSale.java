@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.recall;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.IndexSpan;
 import java.time.LocalDate;
 
@@ -14,10 +16,10 @@ import java.time.LocalDate;
 public record RecalledSale(
         long recall,
         String product,
-        String ref,
+        BatchRef ref,
         int first,
         int last,
-        String seller,
+        PartyId seller,
         LocalDate day,
         String region,
         String city) {

@@ -4,6 +4,8 @@ import com.jitrace.app.geo.TimeZones;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.movement.StoppedSale;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.document.CommitmentOpening;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 /** Finds the sold items of the recalls in force, in the open database of their brand. */
 @Dependent
 class RecalledSaleFinder {
-    private record Found(long recall, String ref, IndexSpan items, SaleQueries.Sale sale) {}
+    private record Found(long recall, BatchRef ref, IndexSpan items, SaleQueries.Sale sale) {}
 
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
@@ -60,11 +62,11 @@ class RecalledSaleFinder {
     }
 
     /** The parties that have sold items that a recall of this block covers, also if the brand recorded it for them. */
-    Set<String> sellers(long blockTime) {
+    Set<PartyId> sellers(long blockTime) {
         List<BrandRecall> recalls = inForce()
                 .filter(recall -> recall.original().getFirst().blockTime() == blockTime)
                 .toList();
-        Set<String> sellers = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
+        Set<PartyId> sellers = new RecallAffectedItemFinder(recallQueries, unitRepository, readModelQueries)
                         .states(recalls.stream()
                                 .map(recall -> RecalledGoodsNames.scope(recall.inForce()))
                                 .toList())
@@ -72,15 +74,15 @@ class RecalledSaleFinder {
                         .filter(state -> state.status().equals(ItemState.SOLD))
                         .map(ItemState::custodian)
                         .collect(Collectors.toCollection(HashSet::new));
-        find(recalls, "", Integer.MAX_VALUE)
+        find(recalls, PartyId.NONE, Integer.MAX_VALUE)
                 .forEach(one -> sellers.add(one.sale().seller()));
-        offChain(recalls, "").forEach(sale -> sellers.add(sale.seller()));
+        offChain(recalls, PartyId.NONE).forEach(sale -> sellers.add(sale.seller()));
         return sellers;
     }
 
     /** Those that this party has recorded, or the brand for it: the newest recall first, and in each batch the newest sale. A brand
      * also gets all sales that are not on the chain, because nothing else shows it that those items are gone. */
-    List<RecalledSale> recordedBy(String party, int rowsMax) {
+    List<RecalledSale> recordedBy(PartyId party, int rowsMax) {
         List<BrandRecall> recalls = inForce().toList().reversed();
         return Stream.concat(offChain(recalls, party).stream(), describe(find(recalls, party, rowsMax)).stream())
                 .sorted(Comparator.comparingLong(RecalledSale::recall).reversed())
@@ -88,28 +90,28 @@ class RecalledSaleFinder {
                 .toList();
     }
 
-    private List<RecalledSale> offChain(List<BrandRecall> recalls, String party) {
+    private List<RecalledSale> offChain(List<BrandRecall> recalls, PartyId party) {
         List<RecalledSaleOffChainFinder.Open> sales = recalledSaleOffChainFinder.of(party);
         if (sales.isEmpty()) {
             return List.of();
         }
-        Map<String, String> products = new HashMap<>();
+        Map<BatchRef, String> products = new HashMap<>();
         List<RecalledSale> found = new ArrayList<>();
         for (BrandRecall recall : recalls) {
-            Map<String, BitSet> recalled = itemsOf(recall);
+            Map<BatchRef, BitSet> recalled = itemsOf(recall);
             for (RecalledSaleOffChainFinder.Open open : sales) {
                 StoppedSale sale = open.sale();
                 BitSet items = (BitSet) open.items().clone();
-                items.and(recalled.getOrDefault(sale.ref(), new BitSet()));
-                ItemSet.of(sale.ref(), items)
+                items.and(recalled.getOrDefault(new BatchRef(sale.ref()), new BitSet()));
+                ItemSet.of(new BatchRef(sale.ref()), items)
                         .stretches()
                         .forEach(some -> found.add(new RecalledSale(
                                 recall.id(),
-                                products.computeIfAbsent(sale.ref(), this::product),
-                                sale.ref(),
+                                products.computeIfAbsent(new BatchRef(sale.ref()), this::product),
+                                new BatchRef(sale.ref()),
                                 some.first(),
                                 some.last(),
-                                sale.seller(),
+                                new PartyId(sale.seller()),
                                 LocalDate.parse(sale.soldOn()),
                                 sale.region(),
                                 sale.city())));
@@ -118,12 +120,12 @@ class RecalledSaleFinder {
         return found;
     }
 
-    private Map<String, BitSet> itemsOf(BrandRecall recall) {
+    private Map<BatchRef, BitSet> itemsOf(BrandRecall recall) {
         return new TreeMap<>(recallQueries.coverageOf(recall.inForce()).items());
     }
 
     /** @param party "" for the brand */
-    private List<Found> find(List<BrandRecall> recalls, String party, int rowsMax) {
+    private List<Found> find(List<BrandRecall> recalls, PartyId party, int rowsMax) {
         List<Found> found = new ArrayList<>();
         for (BrandRecall recall : recalls) {
             itemsOf(recall).forEach((ref, recalled) -> find(recall.id(), ref, recalled, party, found, rowsMax));
@@ -136,8 +138,8 @@ class RecalledSaleFinder {
                 .filter(recall -> !recall.inForce().isEmpty());
     }
 
-    private Map<String, BitSet> soldBySeller(String ref, BitSet recalled) {
-        Map<String, BitSet> sold = new HashMap<>();
+    private Map<PartyId, BitSet> soldBySeller(BatchRef ref, BitSet recalled) {
+        Map<PartyId, BitSet> sold = new HashMap<>();
         readModelQueries.runs(ref, recalled.nextSetBit(0), recalled.length() - 1).stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD))
                 .forEach(run -> sold.computeIfAbsent(run.state().custodian(), seller -> new BitSet())
@@ -147,12 +149,12 @@ class RecalledSaleFinder {
     }
 
     /** An item that came back and was sold again counts by its last sale. */
-    private void find(long recall, String ref, BitSet recalled, String party, List<Found> found, int rowsMax) {
-        Map<String, BitSet> sold = soldBySeller(ref, recalled);
+    private void find(long recall, BatchRef ref, BitSet recalled, PartyId party, List<Found> found, int rowsMax) {
+        Map<PartyId, BitSet> sold = soldBySeller(ref, recalled);
         if (sold.isEmpty() || found.size() >= rowsMax) {
             return;
         }
-        List<String> authors = List.of(
+        List<PartyId> authors = List.of(
                 party, readModelQueries.batch(ref).map(CertifiedBatch::brand).orElse(party));
         saleQueries
                 .of(authors, ref, recalled.nextSetBit(0), recalled.length() - 1)
@@ -180,7 +182,7 @@ class RecalledSaleFinder {
                                 .toList())
                         .stream()
                         .collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
-        Map<String, String> products = new HashMap<>();
+        Map<BatchRef, String> products = new HashMap<>();
         return found.stream()
                 .map(one -> {
                     SaleQueries.Sale sale = one.sale();
@@ -202,7 +204,7 @@ class RecalledSaleFinder {
                 .toList();
     }
 
-    private String product(String ref) {
+    private String product(BatchRef ref) {
         return String.join(
                 "",
                 productRepository.names(readModelQueries.batch(ref).map(CertifiedBatch::productId).stream()

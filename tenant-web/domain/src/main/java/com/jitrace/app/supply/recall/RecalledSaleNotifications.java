@@ -48,7 +48,7 @@ class RecalledSaleNotifications {
     private Optional<Notifier.Message> message(OrganisationId brand, EntryCertifiedEvent entry) {
         if (organisationDirectory
                 .ownParty(brand)
-                .filter(own -> own.id().equals(entry.author()))
+                .filter(own -> own.id().value().equals(entry.author()))
                 .isEmpty()) {
             return Optional.empty();
         }

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.recall;
 
 import com.jitrace.app.goods.movement.StoppedSale;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.hold.StoppedSaleRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -33,21 +35,21 @@ class RecalledSaleOffChainFinder {
     }
 
     /** @param party a seller gets its own sales; the brand and "" get all */
-    List<Open> of(String party) {
+    List<Open> of(PartyId party) {
         List<Open> open = new ArrayList<>();
         stoppedSaleRepository.ofRecalledGoods().stream()
-                .collect(Collectors.groupingBy(StoppedSale::ref, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(sale -> new BatchRef(sale.ref()), TreeMap::new, Collectors.toList()))
                 .forEach((ref, sales) -> {
                     boolean seesAll = party.isEmpty()
                             || readModelQueries
                                     .batch(ref)
                                     .filter(batch -> batch.brand().equals(party))
                                     .isPresent();
-                    Map<String, BitSet> stock = stockByHolder(ref, sales);
+                    Map<PartyId, BitSet> stock = stockByHolder(ref, sales);
                     sales.stream()
-                            .filter(sale -> seesAll || sale.seller().equals(party))
+                            .filter(sale -> seesAll || sale.seller().equals(party.value()))
                             .forEach(sale -> {
-                                BitSet held = stock.getOrDefault(sale.seller(), new BitSet());
+                                BitSet held = stock.getOrDefault(new PartyId(sale.seller()), new BitSet());
                                 BitSet items = new BitSet();
                                 items.set(sale.firstIndex(), sale.lastIndex() + 1);
                                 items.and(held);
@@ -58,8 +60,8 @@ class RecalledSaleOffChainFinder {
         return open.stream().filter(one -> !one.items().isEmpty()).toList();
     }
 
-    private Map<String, BitSet> stockByHolder(String ref, List<StoppedSale> sales) {
-        Map<String, BitSet> stock = new HashMap<>();
+    private Map<PartyId, BitSet> stockByHolder(BatchRef ref, List<StoppedSale> sales) {
+        Map<PartyId, BitSet> stock = new HashMap<>();
         readModelQueries
                 .runs(
                         ref,

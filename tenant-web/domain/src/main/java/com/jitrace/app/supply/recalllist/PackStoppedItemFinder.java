@@ -9,6 +9,8 @@ import com.jitrace.app.goods.context.PackContextPurpose;
 import com.jitrace.app.goods.context.PackItemContextFactory;
 import com.jitrace.app.goods.context.SimilarItemGroup;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -73,7 +75,7 @@ class PackStoppedItemFinder {
     }
 
     /** By batch. Call it outside transactions. */
-    Map<String, BitSet> of(OrganisationId brand, Instant now) {
+    Map<BatchRef, BitSet> of(OrganisationId brand, Instant now) {
         BrandPacks packs = databases.readOnly(brand, packItemContextFactory::packs);
         PackContextPurpose query = PackContextPurpose.of(
                         PackContextPurpose.Purpose.RULES, organisationDirectory.brandParty(brand), now)
@@ -94,7 +96,7 @@ class PackStoppedItemFinder {
         private final OrganisationId brand;
         private final BrandPacks packs;
         private final PackContextPurpose query;
-        private final Map<String, BitSet> stopped = new TreeMap<>();
+        private final Map<BatchRef, BitSet> stopped = new TreeMap<>();
 
         /** A pack that has failed for a product is not asked about it again, because each call of one that hangs takes seconds. */
         private final Set<List<Object>> failed = new HashSet<>();
@@ -112,7 +114,7 @@ class PackStoppedItemFinder {
             return rangesLeft > 0 || stepsLeft > 0;
         }
 
-        void add(String ref) {
+        void add(BatchRef ref) {
             List<IndexSpan> spans = databases.readOnly(brand, () -> itemsToAskAbout(ref));
             if (spans.isEmpty()) {
                 return;
@@ -130,7 +132,7 @@ class PackStoppedItemFinder {
             }
         }
 
-        private List<IndexSpan> itemsToAskAbout(String ref) {
+        private List<IndexSpan> itemsToAskAbout(BatchRef ref) {
             if (packs.missing().isEmpty() && !packItemContextFactory.concerns(query, ref, packs.retaining())) {
                 return List.of();
             }
@@ -156,7 +158,7 @@ class PackStoppedItemFinder {
                     .toList();
         }
 
-        private void stop(String ref, IndexSpan items) {
+        private void stop(BatchRef ref, IndexSpan items) {
             stopped.computeIfAbsent(ref, first -> new BitSet()).set(items.first(), items.last() + 1);
         }
 
@@ -182,13 +184,13 @@ class PackStoppedItemFinder {
 
         /** The codes of what stops the holder's sale in this region. */
         private Stream<String> stopsOf(PackItemView item, ItemState state, String region) {
-            String holder = state.custody().holder();
+            PartyId holder = state.custody().holder();
             ProcessStep sale = new ProcessStep(
                     Act.SELL.id(),
                     query.now(),
                     region,
                     "",
-                    new ProcessStep.Party(holder, "", holder.equals(query.brandParty())),
+                    new ProcessStep.Party(holder.value(), "", holder.equals(query.brandParty())),
                     Optional.empty(),
                     Values.NONE);
             List<PackFinding> findings = packCaller.checkStepAndRelease(item, sale);

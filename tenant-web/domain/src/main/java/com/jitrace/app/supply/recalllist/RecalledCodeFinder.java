@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.CodeBatchRepository;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.StoppedGoodsFinder;
@@ -47,11 +48,11 @@ class RecalledCodeFinder {
     record Snapshot(
             ReadModelCursor cursor,
             StoppedGoodsFinder.InForce stops,
-            Map<String, BitSet> unsaleable,
+            Map<BatchRef, BitSet> unsaleable,
             long readAt,
             List<String> batches,
             List<String> unlisted,
-            Map<String, BitSet> items,
+            Map<BatchRef, BitSet> items,
             RecalledCodeFilter filter) {
         int bytes() {
             return ENTRY_BYTES_MIN
@@ -99,7 +100,7 @@ class RecalledCodeFinder {
     Snapshot of(OrganisationId brand) {
         ReadModelCursor now = databases.readOnly(brand, readModelQueries::cursor);
         StoppedGoodsFinder.InForce stops = databases.readOnly(brand, stoppedGoodsFinder::inForce);
-        Map<String, BitSet> unsaleable = unsaleableStockCache.of(brand);
+        Map<BatchRef, BitSet> unsaleable = unsaleableStockCache.of(brand);
         return kept.asMap()
                 .compute(
                         brand,
@@ -118,9 +119,9 @@ class RecalledCodeFinder {
                         && clock.millis() - old.readAt() < MOVEMENTS_SHOW_WITHIN.toMillis());
     }
 
-    private Snapshot read(OrganisationId brand, Map<String, BitSet> unsaleable, Optional<Snapshot> old) {
+    private Snapshot read(OrganisationId brand, Map<BatchRef, BitSet> unsaleable, Optional<Snapshot> old) {
         ReadModelCursor cursor = readModelQueries.cursor();
-        Map<String, Long> sizes = codeBatchRepository.countsByRef();
+        Map<BatchRef, Long> sizes = codeBatchRepository.countsByRef();
         StoppedGoodsFinder.InForce stops = stoppedGoodsFinder.inForce();
         ItemSet stopped = stoppedGoodsFinder.all(sizes.keySet(), stops);
         Listing listing = new Listing(sizes, adoptedBatchQueries.batches());
@@ -143,13 +144,13 @@ class RecalledCodeFinder {
 
     /** Divides the stopped items of a brand's own batches among the parts of its list. */
     private static final class Listing {
-        private final Map<String, Long> sizes;
-        private final Set<String> adopted;
+        private final Map<BatchRef, Long> sizes;
+        private final Set<BatchRef> adopted;
         private final Set<String> batches = new TreeSet<>();
         private final Set<String> unlisted = new TreeSet<>();
-        private final Map<String, BitSet> items = new TreeMap<>();
+        private final Map<BatchRef, BitSet> items = new TreeMap<>();
 
-        Listing(Map<String, Long> sizes, Set<String> adopted) {
+        Listing(Map<BatchRef, Long> sizes, Set<BatchRef> adopted) {
             this.sizes = sizes;
             this.adopted = adopted;
         }
@@ -157,8 +158,8 @@ class RecalledCodeFinder {
         /** Returns how many of these places in the filter are left. */
         int add(ItemSet stopped, int places) {
             int room = places;
-            for (String ref : new TreeSet<>(stopped.refs())) {
-                if (!sizes.containsKey(ref) || batches.contains(ref)) {
+            for (BatchRef ref : new TreeSet<>(stopped.refs())) {
+                if (!sizes.containsKey(ref) || batches.contains(ref.value())) {
                     continue;
                 }
                 BitSet listed = items.getOrDefault(ref, new BitSet());
@@ -167,11 +168,11 @@ class RecalledCodeFinder {
                 // a serial does not begin with its batch, so it is listed beside its code
                 int needed = (all.cardinality() - listed.cardinality()) * (adopted.contains(ref) ? 2 : 1);
                 if (!adopted.contains(ref) && all.cardinality() == sizes.getOrDefault(ref, 0L)) {
-                    batches.add(ref);
-                    unlisted.remove(ref);
+                    batches.add(ref.value());
+                    unlisted.remove(ref.value());
                     items.remove(ref);
                 } else if (needed > room) {
-                    unlisted.add(ref);
+                    unlisted.add(ref.value());
                 } else {
                     items.put(ref, all);
                     room -= needed;
@@ -181,7 +182,7 @@ class RecalledCodeFinder {
         }
     }
 
-    private RecalledCodeFilter filter(OrganisationId brand, Map<String, BitSet> items) {
+    private RecalledCodeFilter filter(OrganisationId brand, Map<BatchRef, BitSet> items) {
         LongStream.Builder hashes = LongStream.builder();
         items.forEach((ref, indexes) -> {
             ItemCodeAccessService.RevealedCodes codes =

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.recalllist;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.key.Keyring;
@@ -32,7 +33,7 @@ public class TillRecallListService {
      * @param list canonical JSON
      * @param key the brand's public key on the chain, in base64
      */
-    public record SignedList(String brand, String list, String key, String signature) {}
+    public record SignedList(PartyId brand, String list, String key, String signature) {}
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
@@ -65,7 +66,7 @@ public class TillRecallListService {
     }
 
     /** The filter that a brand's list names by its hash; empty for a brand that the caller does not work for. */
-    public Optional<byte[]> filter(String brand) {
+    public Optional<byte[]> filter(PartyId brand) {
         return brands().filter(party -> party.id().equals(brand))
                 .findFirst()
                 .map(party -> recalledCodeFinder.of(party.tenant()).filter().bytes());
@@ -83,7 +84,7 @@ public class TillRecallListService {
         ProjectionProgress.Progress progress = projection.of(brand);
         RecalledCodeFinder.Snapshot codes = recalledCodeFinder.of(brand);
         String list = CanonicalJson.EMPTY
-                .with("brand", party.id())
+                .with("brand", party.id().value())
                 .with("asOf", progress.completeAt(codes.cursor()).time())
                 .with("batches", codes.batches())
                 .with("unlisted", codes.unlisted())

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recalllist;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.hold.StoppedGoodsFinder;
@@ -29,7 +30,7 @@ class UnsaleableStockCache {
     private static final long KEPT_BYTES_MAX = 32L << 20;
     private static final int ENTRY_BYTES_MIN = 1_024;
 
-    private record Kept(Map<String, BitSet> items, long dueAt, AtomicBoolean inRenewal) {
+    private record Kept(Map<BatchRef, BitSet> items, long dueAt, AtomicBoolean inRenewal) {
         int bytes() {
             return ENTRY_BYTES_MIN
                     + items.values().stream()
@@ -62,7 +63,7 @@ class UnsaleableStockCache {
     }
 
     /** By batch; nobody may change it. Call it outside transactions. */
-    Map<String, BitSet> of(OrganisationId brand) {
+    Map<BatchRef, BitSet> of(OrganisationId brand) {
         Kept old = kept.get(brand, this::find);
         if (clock.millis() < old.dueAt() || !old.inRenewal().compareAndSet(false, true)) {
             return old.items();
@@ -78,7 +79,7 @@ class UnsaleableStockCache {
 
     private Kept find(OrganisationId brand) {
         Instant begun = clock.instant();
-        Map<String, BitSet> items = new TreeMap<>(databases.readOnly(brand, () -> stoppedGoodsFinder.expired(begun)));
+        Map<BatchRef, BitSet> items = new TreeMap<>(databases.readOnly(brand, () -> stoppedGoodsFinder.expired(begun)));
         packStoppedItemFinder
                 .of(brand, begun)
                 .forEach((ref, some) ->

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.SpecificationDeviation;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
 /** Reads what the chain, the holds and the makers' records say of parts. The number of queries grows with the batches, not with the parts. */
 final class CertifiedPartReader {
 
-    private record Question(String party, String act, String product, String region, long time) {}
+    private record Question(PartyId party, String act, ProductId product, String region, long time) {}
 
     private final ReadModelQueries readModelQueries;
     private final SupplierAuthorisation authority;
@@ -62,7 +65,7 @@ final class CertifiedPartReader {
     }
 
     /** The parts of these runs, which ascend; none when the batch is not this organisation's. */
-    List<GatePartFacts> of(String ref, List<ItemStateRun> runs) {
+    List<GatePartFacts> of(BatchRef ref, List<ItemStateRun> runs) {
         Optional<CertifiedBatch> certified = readModelQueries.batch(ref);
         if (certified.isEmpty()) {
             return List.of();
@@ -85,15 +88,15 @@ final class CertifiedPartReader {
 
     /** What is read once for the parts of one batch. */
     private final class Batch {
-        private final String ref;
-        private final String product;
+        private final BatchRef ref;
+        private final ProductId product;
         private final PartUsabilityCheck obstacles;
         private final boolean approved;
         private final BitSet wanted = new BitSet();
         private final Map<Integer, PartOriginQueries.Making> makings = new HashMap<>();
         private final Map<Integer, GatePartRecordQueries.RecordFacts> recorded = new HashMap<>();
 
-        Batch(String ref, String product, IndexSpan span, List<ItemStateRun> runs) {
+        Batch(BatchRef ref, ProductId product, IndexSpan span, List<ItemStateRun> runs) {
             this.ref = ref;
             this.product = product;
             this.approved = !supplierCodeBatchRepository.isFromWithdrawnSource(ref);
@@ -121,15 +124,15 @@ final class CertifiedPartReader {
             List<String> units = unitRepository.around(state.unit()).stream()
                     .map(PackedUnit::id)
                     .toList();
-            String sender = authority.self().isOwn(state.custodian()) ? "" : state.custodian();
+            PartyId sender = authority.self().isOwn(state.custodian()) ? PartyId.NONE : state.custodian();
             return IntStream.rangeClosed(run.first(), run.last()).mapToObj(index -> {
                 Optional<GatePartRecordQueries.RecordFacts> record = Optional.ofNullable(recorded.get(index));
-                Optional<String> enteredFor = record.flatMap(GatePartRecordQueries.RecordFacts::enteredFor);
+                Optional<PartyId> enteredFor = record.flatMap(GatePartRecordQueries.RecordFacts::enteredFor);
                 return new GatePartFacts(
                         new GatePartItem(product, ref, index),
                         record.map(GatePartRecordQueries.RecordFacts::lot)
                                 .filter(lot -> !lot.isEmpty())
-                                .orElse(state.lot().isEmpty() ? ref : state.lot()),
+                                .orElse(state.lot().isEmpty() ? ref.value() : state.lot()),
                         enteredFor.filter(maker -> sender.isEmpty()).orElse(sender),
                         units.isEmpty() ? "" : units.getLast(),
                         facts(index, state, warnings(run, index), enteredFor),
@@ -154,7 +157,7 @@ final class CertifiedPartReader {
 
         /** @param enteredFor is judged in place of the manufacturer, which has signed for it */
         private GateScanFacts.Known facts(
-                int index, ItemState state, GateScanFacts.Warnings warnings, Optional<String> enteredFor) {
+                int index, ItemState state, GateScanFacts.Warnings warnings, Optional<PartyId> enteredFor) {
             PartOriginQueries.Making made = Optional.ofNullable(makings.get(index))
                     .map(signed -> enteredFor.map(signed::by).orElse(signed))
                     .orElse(null);

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -106,7 +107,7 @@ public class DecidedScanQueries {
     }
 
     /** The decisions about a part and about the units in which it was shipped, oldest first. */
-    public List<GateScan> about(String ref, int index) {
+    public List<GateScan> about(BatchRef ref, int index) {
         return databases.inTransaction(
                 user.required().organisation(),
                 () -> Sql.of(

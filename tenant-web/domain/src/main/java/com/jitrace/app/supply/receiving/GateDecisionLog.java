@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -86,7 +87,7 @@ class GateDecisionLog {
      * @param gate locked by this transaction
      * @param brandParty the organisation's own party, which signs
      */
-    GateScan enter(ReceivingGate gate, String brandParty, SignedInUser who, Entry entry) {
+    GateScan enter(ReceivingGate gate, PartyId brandParty, SignedInUser who, Entry entry) {
         GateDecisionRecord verdict = new GateDecisionRecord(
                 idGenerator.next(),
                 gate.id(),
@@ -133,14 +134,15 @@ class GateDecisionLog {
      * The chain has no refusal of a shipment, and receives a unit only as a whole. So goods that go back are received and shipped in one batch, and
      * parts that stay at the gate when their unit is opened are shipped to this organisation itself: at no block are they in its stock.
      */
-    private static List<? extends Statement> statements(Entry entry, String brandParty, EventDetails details) {
+    private static List<? extends Statement> statements(Entry entry, PartyId brandParty, EventDetails details) {
         EventGoods goods = entry.arrival().orElseThrow().goods();
         ReceiveStatement receipt = new ReceiveStatement(goods, details);
         if (entry.is(GateRefusalReason.SENT_BACK)) {
             GatePartFacts first = entry.parts().getFirst();
             return first.isArriving()
-                    ? List.of(receipt, new ShipStatement(goods, first.sender(), details))
-                    : List.of(new ShipStatement(GatePartFacts.goods(entry.parts()), first.sender(), details));
+                    ? List.of(receipt, new ShipStatement(goods, first.sender().value(), details))
+                    : List.of(new ShipStatement(
+                            GatePartFacts.goods(entry.parts()), first.sender().value(), details));
         }
         if (entry.decision().isAccepted() || entry.is(GateRefusalReason.OPENED)) {
             List<GatePartFacts> staying = entry.parts().stream()
@@ -148,7 +150,7 @@ class GateDecisionLog {
                     .toList();
             return staying.isEmpty()
                     ? List.of(receipt)
-                    : List.of(receipt, new ShipStatement(GatePartFacts.goods(staying), brandParty, details));
+                    : List.of(receipt, new ShipStatement(GatePartFacts.goods(staying), brandParty.value(), details));
         }
         return entry.decision().reasons().stream()
                 .map(reason -> new ObserveStatement(goods, reason.onChain(), details))

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -39,7 +40,7 @@ public class GateFeedbackService {
     public record GateAnswer(
             String customer,
             String part,
-            String ref,
+            BatchRef ref,
             GateVerdictKind decision,
             List<GateRefusalReason> reasons,
             List<SpecificationDeviation> findings,

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.chain.entry.AuthorisableAct;
 import com.jitrace.chain.entry.EventGoods;
@@ -15,7 +16,8 @@ record GateMovement(AuthorisableAct act, String region, EventGoods goods, List<G
 
     /** @param brand the organisation's own party */
     Movement by(Party brand) {
-        Set<String> products = parts.stream().map(part -> part.item().product()).collect(Collectors.toSet());
+        Set<ProductId> products =
+                parts.stream().map(part -> part.item().product()).collect(Collectors.toSet());
         return Movement.of(
                 Movement.Procedure.GATE,
                 act,

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -113,8 +116,8 @@ public class GateOverrideService implements ApprovalHandler {
                 return new NotAsked(trouble.get());
             }
             CanonicalJson content = CanonicalJson.EMPTY
-                    .with("brandParty", self.brandParty())
-                    .with("parties", List.copyOf(self.parties()))
+                    .with("brandParty", self.brandParty().value())
+                    .with("parties", Identifier.values(self.parties()))
                     .with("scan", scan)
                     .with("words", words.strip())
                     .with(ApprovalRequest.WRONG, wrong(parts(self, found)));
@@ -139,7 +142,7 @@ public class GateOverrideService implements ApprovalHandler {
         Optional<GateScan> judged = databases.inTransaction(self.organisation(), () -> {
             receivingGateRepository.lockAll();
             return partFactCollector
-                    .now(self, name.group(1), Integer.parseInt(name.group(2)))
+                    .now(self, new BatchRef(name.group(1)), Integer.parseInt(name.group(2)))
                     .filter(part -> part.standing().state() == GatePartStatus.ASIDE)
                     .flatMap(part -> judge(self, part));
         });
@@ -266,7 +269,10 @@ public class GateOverrideService implements ApprovalHandler {
     public Execution execute(SignedInUser decider, ApprovalRequest request) {
         CanonicalJson content = request.content();
         OrganisationParties self = new OrganisationParties(
-                decider.organisation(), content.text("brandParty"), new HashSet<>(content.texts("parties")));
+                decider.organisation(),
+                new PartyId(content.text("brandParty")),
+                new HashSet<>(
+                        content.texts("parties").stream().map(PartyId::new).toList()));
         receivingGateRepository.lockAll();
         GateScan scan = gateScanRepository.find(content.text("scan")).orElseThrow();
         Optional<ReceivingGate> gate = gateForScanQueries.lockGate(scan.gateId());

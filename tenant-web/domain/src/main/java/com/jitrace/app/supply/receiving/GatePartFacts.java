@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartStatus;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 record GatePartFacts(
         GatePartItem item,
         String lot,
-        String sender,
+        PartyId sender,
         String unit,
         GateScanFacts.Known facts,
         GatePartState standing,
@@ -100,7 +101,7 @@ record GatePartFacts(
                 .entrySet()
                 .stream()
                 .map(batch -> new BatchItems(
-                        batch.getKey(),
+                        batch.getKey().value(),
                         IndexRanges.ofIndices(batch.getValue().stream()
                                 .mapToInt(GatePartItem::index)
                                 .sorted()

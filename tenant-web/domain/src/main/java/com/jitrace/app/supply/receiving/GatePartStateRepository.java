@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GateDecision;
@@ -59,7 +61,7 @@ class GatePartStateRepository {
             outbox_id = GREATEST(outbox_id, VALUES(outbox_id)), order_id = 0, changed_at = VALUES(changed_at)""";
 
     /** @param moving whether a gate moved the part by an entry that the facts do not include yet */
-    private record Row(String sender, GatePartState standing, boolean moving) {}
+    private record Row(PartyId sender, GatePartState standing, boolean moving) {}
 
     private final Session session;
     private final PartOrderDeliveryRepository partOrderDeliveryRepository;
@@ -76,7 +78,7 @@ class GatePartStateRepository {
      * @param height of the read model from which the facts come
      */
     List<GatePartFacts> complete(List<GatePartFacts> parts, long height) {
-        Map<String, Map<Integer, Row>> rows = new HashMap<>();
+        Map<BatchRef, Map<Integer, Row>> rows = new HashMap<>();
         parts.stream()
                 .map(GatePartFacts::item)
                 .collect(Collectors.groupingBy(GatePartItem::ref, Collectors.summarizingInt(GatePartItem::index)))
@@ -91,7 +93,7 @@ class GatePartStateRepository {
     }
 
     /** The parts that are not in and have {@linkplain GatePartState#lasting lasting reasons}, by index. */
-    List<Integer> failedBetween(String ref, int first, int last) {
+    List<Integer> failedBetween(BatchRef ref, int first, int last) {
         String lasting = Stream.of(GateRefusalReason.values())
                 .filter(GateRefusalReason::isLasting)
                 .map(Enum::name)
@@ -106,14 +108,14 @@ class GatePartStateRepository {
                 .list(session, row -> row.getInt("item_index"));
     }
 
-    private Map<Integer, Row> read(String ref, IntSummaryStatistics indexes, long height) {
+    private Map<Integer, Row> read(BatchRef ref, IntSummaryStatistics indexes, long height) {
         return Sql.of(READ, height, ref, indexes.getMin(), indexes.getMax())
                 .list(
                         session,
                         row -> Map.entry(
                                 row.getInt("item_index"),
                                 new Row(
-                                        row.getString("sender"),
+                                        new PartyId(row.getString("sender")),
                                         new GatePartState(
                                                 GatePartStatus.valueOf(row.getString("state")),
                                                 GateScan.reasons(row.getString("reasons")),
@@ -230,7 +232,7 @@ class GatePartStateRepository {
                 row -> new GateFeedbackService.GateAnswer(
                         customer,
                         row.getString("name"),
-                        row.getString("ref"),
+                        new BatchRef(row.getString("ref")),
                         GateDecision.because(GateScan.reasons(row.getString("reasons")))
                                 .decision(),
                         GateScan.reasons(row.getString("reasons")).stream()

@@ -1,6 +1,9 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.recording.GateRequiredParts;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.gate.GatePartNumberRepository;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
@@ -25,8 +28,8 @@ class GateRequiredPartLookup implements GateRequiredParts {
     }
 
     @Override
-    public boolean hasOpenGate(Collection<String> products) {
-        return !products.isEmpty() && gatePartNumberRepository.hasOpenGateFor(products);
+    public boolean hasOpenGate(Collection<ProductId> products) {
+        return !products.isEmpty() && gatePartNumberRepository.hasOpenGateFor(Identifier.values(products));
     }
 
     @Override
@@ -34,7 +37,9 @@ class GateRequiredPartLookup implements GateRequiredParts {
         List<IndexRanges.Range> ranges = items.ranges().ranges();
         return gatePartStateRepository
                 .failedBetween(
-                        items.batch(), ranges.getFirst().first(), items.ranges().last())
+                        new BatchRef(items.batch()),
+                        ranges.getFirst().first(),
+                        items.ranges().last())
                 .stream()
                 .filter(index -> ranges.stream().anyMatch(range -> range.first() <= index && index <= range.last()))
                 .map(index -> new ItemReference(items.batch(), index))

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -118,7 +119,7 @@ public class GateReturnService {
         Matcher name = PART.matcher(goods);
         if (name.matches()) {
             return partFactCollector
-                    .now(self, name.group(1), Integer.parseInt(name.group(2)))
+                    .now(self, new BatchRef(name.group(1)), Integer.parseInt(name.group(2)))
                     .filter(part -> part.facts().where() != GateScanFacts.Whereabouts.ARRIVING_IN_UNIT)
                     .filter(part -> lies(part) && !isBuiltIn(part))
                     .map(part -> new WaitingGoods(part.item(), List.of(part.loose())));

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.gate.LotSamplingPlan;
 import com.jitrace.app.supply.gate.LotSamplingPlanRepository;
@@ -55,32 +56,32 @@ class GateSampler {
     /** The sampling of one gate. It reads each part number's plan once. */
     final class AtGate {
         private final ReceivingGate gate;
-        private final Map<String, Optional<LotSamplingPlan>> lotPlans = new HashMap<>();
-        private final Map<String, Boolean> inspectedByLot = new HashMap<>();
+        private final Map<ProductId, Optional<LotSamplingPlan>> lotPlans = new HashMap<>();
+        private final Map<ProductId, Boolean> inspectedByLot = new HashMap<>();
 
         private AtGate(ReceivingGate gate) {
             this.gate = gate;
         }
 
         /** The specification for measuring parts of this number, if it has characteristics. */
-        Optional<Specification> demanded(String product) {
+        Optional<Specification> demanded(ProductId product) {
             return partRepository
                     .specification(product)
                     .map(SpecificationVersion::specification)
                     .filter(found -> !found.characteristics().isEmpty());
         }
 
-        boolean isMeasured(String product) {
+        boolean isMeasured(ProductId product) {
             return lotPlan(product).isPresent() || measuresEveryNth(product);
         }
 
-        private boolean measuresEveryNth(String product) {
+        private boolean measuresEveryNth(ProductId product) {
             return gate.sampling().plan() == SamplingPlan.Plan.EVERY
                     && lotPlan(product).isEmpty()
                     && demanded(product).isPresent();
         }
 
-        private Optional<LotSamplingPlan> lotPlan(String product) {
+        private Optional<LotSamplingPlan> lotPlan(ProductId product) {
             return lotPlans.computeIfAbsent(
                     product,
                     any -> Optional.of(product)
@@ -90,7 +91,7 @@ class GateSampler {
                             .filter(plan -> demanded(product).isPresent()));
         }
 
-        private boolean isInspectedByLot(String product) {
+        private boolean isInspectedByLot(ProductId product) {
             return inspectedByLot.computeIfAbsent(product, lotInspectionRepository::isInspectedByLot);
         }
 
@@ -101,11 +102,11 @@ class GateSampler {
 
         private long missingAmong(List<GatePartFacts> group) {
             GatePartFacts first = group.getFirst();
-            String product = first.item().product();
+            ProductId product = first.item().product();
             long unmeasured = unmeasured(group).count();
             if (measuresEveryNth(product)) {
                 long judged = gateCountRepository
-                        .find(new GateDecisionCounts.Id(gate.id(), product))
+                        .find(new GateDecisionCounts.Id(gate.id(), product.value()))
                         .map(GateDecisionCounts::judged)
                         .orElse(0L);
                 return Math.max(0, gate.sampling().dueWithin(judged, group.size()) - (group.size() - unmeasured));
@@ -156,7 +157,7 @@ class GateSampler {
                             || isInspectedByLot(part.item().product()))
                     .collect(Collectors.toMap(LotInspection.Id::of, part -> part, (first, other) -> first))
                     .forEach((lot, part) -> {
-                        lotPlan(lot.productId()).ifPresent(plan -> lotInspector.applyPlan(part, plan));
+                        lotPlan(new ProductId(lot.productId())).ifPresent(plan -> lotInspector.applyPlan(part, plan));
                         if (lotInspector.isStopped(part)) {
                             lotInspector.holdLaterParts(part);
                             stopped.add(lot);
@@ -182,7 +183,7 @@ class GateSampler {
                     .filter(group -> measuresEveryNth(group.getFirst().item().product()))
                     .forEach(group -> gateCountRepository.add(
                             new GateDecisionCounts.Id(
-                                    gate.id(), group.getFirst().item().product()),
+                                    gate.id(), group.getFirst().item().product().value()),
                             group.size()));
         }
 
@@ -190,7 +191,7 @@ class GateSampler {
         private Collection<List<GatePartFacts>> groups(List<GatePartFacts> parts) {
             return parts.stream()
                     .collect(Collectors.groupingBy(part -> new LotInspection.Id(
-                            part.item().product(),
+                            part.item().product().value(),
                             lotPlan(part.item().product()).isPresent() ? part.lot() : "")))
                     .values();
         }

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
@@ -92,8 +94,8 @@ public class GateScan {
 
     private void of(GateScannedGoods arrival) {
         if (arrival instanceof GatePartItem item) {
-            productId = item.product();
-            ref = item.ref();
+            productId = item.product().value();
+            ref = item.ref().value();
             itemIndex = item.index();
         } else if (arrival instanceof GatePartUnit unit) {
             unitId = unit.id();
@@ -125,15 +127,15 @@ public class GateScan {
     }
 
     /** Product id; "" for a unit, and when it is no part of this organisation. */
-    public String productId() {
-        return productId == null ? "" : productId;
+    public ProductId productId() {
+        return new ProductId(productId == null ? "" : productId);
     }
 
     /** The item; empty for a unit, and when it is no part of this organisation. */
     public Optional<GatePartItem> item() {
         return ref == null || productId == null
                 ? Optional.empty()
-                : Optional.of(new GatePartItem(productId, ref, itemIndex));
+                : Optional.of(new GatePartItem(new ProductId(productId), new BatchRef(ref), itemIndex));
     }
 
     /** The unit, if a unit's label was scanned. */

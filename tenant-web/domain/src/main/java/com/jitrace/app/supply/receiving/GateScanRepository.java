@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartUnit;
 import com.jitrace.app.supply.decision.GateScannedGoods;
@@ -45,7 +47,7 @@ class GateScanRepository {
         if (arrival instanceof GatePartUnit unit) {
             same.setParameter("unit", unit.id());
         } else if (arrival instanceof GatePartItem item) {
-            same.setParameter("ref", item.ref()).setParameter("index", item.index());
+            same.setParameter("ref", Sql.ascii(item.ref())).setParameter("index", item.index());
         }
         return same.getSingleResult() > 0;
     }
@@ -58,11 +60,11 @@ class GateScanRepository {
         return Optional.ofNullable(session.find(GateScan.class, id));
     }
 
-    List<GateScan> otherScansOf(String ref, int index, String exceptId) {
+    List<GateScan> otherScansOf(BatchRef ref, int index, String exceptId) {
         return session.createQuery(
                         "from GateScan s where s.ref = :ref and s.itemIndex = :item and s.id <> :id order by s.decidedAt, s.place",
                         GateScan.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("item", index)
                 .setParameter("id", exceptId)
                 .list();

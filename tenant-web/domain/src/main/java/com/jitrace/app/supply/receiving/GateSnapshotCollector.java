@@ -7,6 +7,8 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GateDecision;
 import com.jitrace.app.supply.decision.GatePartItem;
 import com.jitrace.app.supply.decision.GatePartStatus;
@@ -82,7 +84,7 @@ class GateSnapshotCollector {
         Set<GatePartItem> undecided = sample.ofUndecidedLots(parts);
         List<GateSnapshotEncoder.Arrival> arrivals = new ArrayList<>();
         parts.stream().collect(Collectors.groupingBy(part -> part.item().ref())).forEach((ref, some) -> {
-            String product = some.getFirst().item().product();
+            ProductId product = some.getFirst().item().product();
             String name = productRepository.find(product).map(Product::name).orElse("");
             // a device of the listed form has no list of what to measure afterwards
             boolean measured = form == GateSnapshotService.Form.LISTED && sample.isMeasured(product);
@@ -144,13 +146,13 @@ class GateSnapshotCollector {
         return units;
     }
 
-    private record Incoming(Map<String, List<ItemStateRun>> runs, boolean all) {}
+    private record Incoming(Map<BatchRef, List<ItemStateRun>> runs, boolean all) {}
 
     /** What is on its way to the organisation; this gate's part numbers come first. */
     private Incoming incoming(OrganisationParties self, GatePartNumberCoverage expected, int partsMax) {
         List<ItemRun> rows = new ArrayList<>(
                 readModelQueries.held(List.of(self.brandParty()), ReadModelQueries.Side.INCOMING, 0, partsMax + 1));
-        Set<String> here = rows.stream()
+        Set<BatchRef> here = rows.stream()
                 .map(ItemRun::ref)
                 .distinct()
                 .filter(ref -> readModelQueries
@@ -159,7 +161,7 @@ class GateSnapshotCollector {
                         .isPresent())
                 .collect(Collectors.toSet());
         rows.sort(Comparator.comparing(row -> !here.contains(row.ref())));
-        Map<String, List<ItemStateRun>> runs = new TreeMap<>();
+        Map<BatchRef, List<ItemStateRun>> runs = new TreeMap<>();
         long room = partsMax;
         for (ItemRun row : rows) {
             ItemStateRun run = row.run();

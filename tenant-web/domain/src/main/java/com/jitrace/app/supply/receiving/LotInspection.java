@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -15,7 +16,7 @@ public class LotInspection {
     @Embeddable
     public record Id(String productId, String lot) implements Serializable {
         static Id of(GatePartFacts part) {
-            return new Id(part.item().product(), part.lot());
+            return new Id(part.item().product().value(), part.lot());
         }
     }
 
@@ -70,7 +71,7 @@ public class LotInspection {
         return number;
     }
 
-    String productId() {
-        return id.productId();
+    ProductId productId() {
+        return new ProductId(id.productId());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.hold.PartHold;
 import jakarta.enterprise.context.Dependent;
@@ -22,7 +23,7 @@ class LotInspectionRepository {
     }
 
     /** Whether the part number has its own sampling plan, or a lot of it was ever measured. If not, a scan needs no further query about lots. */
-    boolean isInspectedByLot(String product) {
+    boolean isInspectedByLot(ProductId product) {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM part_sampling_plan WHERE product_id = ?) OR EXISTS (SELECT 1 FROM receiving_lot WHERE product_id = ?)",
                                 product,

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.IdGenerator;
 import com.jitrace.app.supply.decision.GatePartItem;
@@ -136,7 +137,7 @@ class LotInspector {
                 .orElseThrow();
         ItemSet held = ItemSet.of(partHoldRepository.inForceFor(cause).stream()
                 .map(PartHold::target)
-                .map(one -> new ItemNumberRange(one.target(), one.first(), one.last()))
+                .map(one -> new ItemNumberRange(new BatchRef(one.target()), one.first(), one.last()))
                 .toList());
         ItemSet later = lot(part).parts().without(held);
         if (!later.isEmpty()) {

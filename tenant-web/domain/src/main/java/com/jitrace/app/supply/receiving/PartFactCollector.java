@@ -4,6 +4,9 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.movement.MovementRuleResult;
 import com.jitrace.app.goods.movement.MovementRules;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -67,12 +70,12 @@ class PartFactCollector {
     OrganisationParties self(OrganisationId organisation) {
         return new OrganisationParties(
                 organisation,
-                organisationDirectory.ownParty(organisation).map(Party::id).orElse(""),
+                organisationDirectory.ownParty(organisation).map(Party::id).orElse(PartyId.NONE),
                 Set.copyOf(organisationDirectory.partyIds(organisation)));
     }
 
     /** The first names of these part numbers, or "". Call it outside transactions. */
-    String names(OrganisationId self, List<String> products) {
+    String names(OrganisationId self, List<ProductId> products) {
         return products.isEmpty()
                 ? ""
                 : productCatalogue.cachedNames(self, products).stream()
@@ -94,7 +97,7 @@ class PartFactCollector {
     }
 
     /** One part as it stands now; empty when the chain does not have it. */
-    Optional<GatePartFacts> now(OrganisationParties self, String ref, int index) {
+    Optional<GatePartFacts> now(OrganisationParties self, BatchRef ref, int index) {
         long height = height();
         return gatePartStateRepository.complete(certified(self, ref, index), height).stream()
                 .findFirst();
@@ -106,13 +109,13 @@ class PartFactCollector {
     }
 
     /** The certified facts about one part, or none. */
-    List<GatePartFacts> certified(OrganisationParties self, String ref, int index) {
+    List<GatePartFacts> certified(OrganisationParties self, BatchRef ref, int index) {
         return certified(
                 self, Map.of(ref, List.of(new ItemStateRun(index, index, readModelQueries.state(ref, index)))));
     }
 
     /** The same for ascending runs, by batch. */
-    List<GatePartFacts> certified(OrganisationParties self, Map<String, List<ItemStateRun>> runs) {
+    List<GatePartFacts> certified(OrganisationParties self, Map<BatchRef, List<ItemStateRun>> runs) {
         CertifiedPartReader parts = certifiedPartsFactory.create(readModelQueries, authority(self), clock.millis());
         return runs.entrySet().stream()
                 .flatMap(batch -> parts.of(batch.getKey(), batch.getValue()).stream())
@@ -134,7 +137,7 @@ class PartFactCollector {
                 .isPresent();
     }
 
-    private static boolean isWithMaker(GatePartFacts part, ItemState state, String maker) {
+    private static boolean isWithMaker(GatePartFacts part, ItemState state, PartyId maker) {
         return state.status().equals(ItemState.RELEASED)
                 && (part.entered()
                         ? state.addressee().equals(maker)

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.receiving;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.lot.LotNameLookup;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -136,7 +137,7 @@ public class PartHoldService {
                     ? Optional.empty()
                     : Optional.of(partQueries.lot(target.target()).isPresent() ? "hold.empty-lot" : "hold.unknown-lot");
         }
-        Optional<CertifiedBatch> batch = readModelQueries.batch(target.target());
+        Optional<CertifiedBatch> batch = readModelQueries.batch(new BatchRef(target.target()));
         if (batch.isEmpty()) {
             return Optional.of("hold.unknown-batch");
         }
@@ -168,7 +169,7 @@ public class PartHoldService {
     public void narrow(String cause, ItemSet kept, String reason) {
         receivingGateRepository.lockAll();
         ItemSet held = ItemSet.of(partHoldRepository.liftFor(cause, clock.millis()).stream()
-                .map(one -> new ItemNumberRange(one.target(), one.first(), one.last()))
+                .map(one -> new ItemNumberRange(new BatchRef(one.target()), one.first(), one.last()))
                 .toList());
         holdFor(cause, held.and(kept), reason);
         held.refs().forEach(ref -> gatePartStateRepository.lifted(PartHold.Target.ofItems(ref, 0, Integer.MAX_VALUE)));
@@ -254,7 +255,7 @@ public class PartHoldService {
 
     /** Every hold on this item or on its lot ("" = none), lifted or not. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
-    public List<PartHold> everOn(String lot, String ref, int index) {
+    public List<PartHold> everOn(String lot, BatchRef ref, int index) {
         return databases.inTransaction(
                 user.required().organisation(), () -> partHoldRepository.everOn(lot, ref, index));
     }

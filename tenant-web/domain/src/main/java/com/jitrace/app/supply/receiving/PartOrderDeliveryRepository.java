@@ -2,6 +2,9 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.despatch.DespatchNumberQueries;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.JourneyGrouper;
@@ -44,9 +47,9 @@ public class PartOrderDeliveryRepository {
     /** Counts the accepted parts of an order, and those of them that came by its due day. */
     public record Delivered(long orderId, int pieces, int inTime) {}
 
-    private record Open(long id, String partyId, String productId, int missing) {}
+    private record Open(long id, PartyId partyId, ProductId productId, int missing) {}
 
-    private record Part(String ref, int itemIndex) {}
+    private record Part(BatchRef ref, int itemIndex) {}
 
     private final Session session;
     private final JourneyGrouper journeyGrouper;
@@ -102,7 +105,7 @@ public class PartOrderDeliveryRepository {
 
     /** An expression for the order number in the papers of the shipment that brought a row of {@code receiving_part}, or NULL. */
     private Sql namedOrder(Sql parts) {
-        Map<String, BitSet> items = new HashMap<>();
+        Map<BatchRef, BitSet> items = new HashMap<>();
         Sql.of("SELECT ref, item_index FROM receiving_part WHERE ? AND order_id = 0", parts)
                 .list(session, Part.class)
                 .forEach(part ->
@@ -111,7 +114,7 @@ public class PartOrderDeliveryRepository {
         List<Sql> cases = new ArrayList<>();
         for (BatchItems some : ItemSet.of(items).items()) {
             for (JourneyGrouper.SharedJourney journey :
-                    journeyGrouper.of(some.batch(), ItemStateRun.spansOf(some), Set.of())) {
+                    journeyGrouper.of(new BatchRef(some.batch()), ItemStateRun.spansOf(some), Set.of())) {
                 journey.events().reversed().stream()
                         .filter(step -> step.act().equals("ship") && !step.isToItself())
                         .findFirst()

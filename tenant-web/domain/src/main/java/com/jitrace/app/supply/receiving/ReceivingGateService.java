@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -40,7 +41,7 @@ public class ReceivingGateService {
     public record NotOpened(String code) implements Opening {}
 
     /** A gate with its part numbers (product ids). */
-    public record View(ReceivingGate gate, List<String> products) {
+    public record View(ReceivingGate gate, List<ProductId> products) {
         public View {
             products = List.copyOf(products);
         }

@@ -58,8 +58,8 @@ class RepeatedCodeHandler {
         int repeats = (int) earlier.stream()
                 .filter(one -> one.reasons().contains(GateRefusalReason.ALREADY_RECEIVED))
                 .count();
-        eventPublisher.publish(
-                new PartCameTwiceEvent(scan.id(), item.ref(), item.index(), part.sender(), gate.region(), repeats + 1));
+        eventPublisher.publish(new PartCameTwiceEvent(
+                scan.id(), item.ref().value(), item.index(), part.sender().value(), gate.region(), repeats + 1));
     }
 
     /** A part that was put aside still lies at the gate. */

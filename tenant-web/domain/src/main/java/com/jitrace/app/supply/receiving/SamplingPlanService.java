@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SecurityEvent;
@@ -31,7 +32,7 @@ public class SamplingPlanService {
     }
 
     /** @param plan empty if the part number follows the plan of each gate */
-    public record PartNumberPlan(String product, String name, Optional<LotSamplingPlan> plan) {}
+    public record PartNumberPlan(ProductId product, String name, Optional<LotSamplingPlan> plan) {}
 
     private final UnitOfWork unitOfWork;
     private final SecurityLog log;
@@ -57,7 +58,7 @@ public class SamplingPlanService {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK, Role.AUDITOR})
     public List<PartNumberPlan> all() {
         return unitOfWork.inTransaction(() -> {
-            Map<String, LotSamplingPlan> plans = lotSamplingPlanRepository.all();
+            Map<ProductId, LotSamplingPlan> plans = lotSamplingPlanRepository.all();
             return partRepository.numbers().stream()
                     .map(PartNumber::productId)
                     .map(product -> new PartNumberPlan(product, name(product), Optional.ofNullable(plans.get(product))))
@@ -67,7 +68,7 @@ public class SamplingPlanService {
     }
 
     /** Sets the plan, or removes it if it is empty. What was measured of a lot still counts, and a stopped lot stays stopped. */
-    public Outcome set(String product, Optional<LotSamplingPlan> plan) {
+    public Outcome set(ProductId product, Optional<LotSamplingPlan> plan) {
         Outcome outcome = unitOfWork.inTransaction(() -> {
             Optional<SpecificationVersion> newest = partRepository.specification(product);
             if (newest.isEmpty()) {
@@ -91,7 +92,7 @@ public class SamplingPlanService {
         return outcome;
     }
 
-    private String name(String product) {
+    private String name(ProductId product) {
         return productRepository.find(product).map(Product::name).orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
 import java.util.List;
@@ -21,6 +22,6 @@ record SeenAtGate(
         List<GatePartFacts> part,
         GatePartNumberCoverage expected,
         Optional<GateUnitFacts> unit,
-        List<String> products,
+        List<ProductId> products,
         Optional<GateMovement> receipt,
         boolean lacksRecord) {}

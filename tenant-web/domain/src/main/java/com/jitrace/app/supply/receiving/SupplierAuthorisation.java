@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.receiving;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.util.List;
 
@@ -15,14 +17,14 @@ record SupplierAuthorisation(List<CertifiedAuthorisation> authorisations, Organi
     }
 
     /** The act that must be authorised; region "" = none was declared. */
-    private record RequiredScope(String act, String product, String region, long time) {}
+    private record RequiredScope(String act, ProductId product, String region, long time) {}
 
     /** Whether a party is authorised for this act at that time; region "" = in any region. */
-    boolean at(String party, String act, String product, String region, long time) {
+    boolean at(PartyId party, String act, ProductId product, String region, long time) {
         return covers(party, new RequiredScope(act, product, region, time), DEPTH_MAX);
     }
 
-    private boolean covers(String party, RequiredScope wanted, int depth) {
+    private boolean covers(PartyId party, RequiredScope wanted, int depth) {
         return self.isOwn(party)
                 || depth > 0
                         && authorisations.stream()

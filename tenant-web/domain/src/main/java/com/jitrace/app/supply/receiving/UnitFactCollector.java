@@ -2,6 +2,7 @@ package com.jitrace.app.supply.receiving;
 
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.decision.GateScanFacts;
 import com.jitrace.app.supply.decision.ScannedUnitFacts;
 import com.jitrace.app.supply.gate.GatePartNumberCoverage;
@@ -109,7 +110,7 @@ class UnitFactCollector {
                 rows.stream()
                         .collect(Collectors.groupingBy(
                                 ItemRun::ref, TreeMap::new, Collectors.mapping(ItemRun::run, Collectors.toList()))));
-        Set<String> own = parts.stream().map(part -> part.item().ref()).collect(Collectors.toSet());
+        Set<BatchRef> own = parts.stream().map(part -> part.item().ref()).collect(Collectors.toSet());
         return new GateUnitFacts(
                 unit.id(),
                 whereabouts(self, unit, top.custody()),

@@ -6,6 +6,8 @@ import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -145,13 +147,13 @@ public class WaitingPartQueries {
     }
 
     /** The tables and the condition for the rows {@code p} of the parts that wait at a gate, with their runs {@code r}. */
-    private static Sql waitingAtGates(String brandParty) {
+    private static Sql waitingAtGates(PartyId brandParty) {
         return Sql.of(WAITING_AT_GATES, WITH_RUNS, brandParty, brandParty);
     }
 
     /** Counts the parts of these batches that wait at a gate and are not received yet, in the caller's transaction. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
-    public long countNotReceived(String brandParty, List<String> refs) {
+    public long countNotReceived(PartyId brandParty, List<BatchRef> refs) {
         return Sql.of("SELECT COUNT(*) FROM ? AND r.addressee <> '' AND p.ref IN (?)", waitingAtGates(brandParty), refs)
                 .number(session);
     }
@@ -216,7 +218,7 @@ public class WaitingPartQueries {
                         .anyMatch(shown -> shown.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)));
     }
 
-    private static Sql isItem(String ref, int index) {
+    private static Sql isItem(BatchRef ref, int index) {
         return Sql.of("p.ref = ? AND p.item_index = ?", ref, index);
     }
 
@@ -258,7 +260,7 @@ public class WaitingPartQueries {
         String goods = row.getString("goods");
         boolean loose = goods.contains("/");
         String label = loose
-                ? printed(row.getString("ref"), row.getInt("item"))
+                ? printed(new BatchRef(row.getString("ref")), row.getInt("item"))
                 : unitLabelRepository.sscc(goods).orElse(goods);
         List<String> named =
                 List.of(Objects.requireNonNullElse(row.getString("reasons"), "").split(" "));
@@ -276,7 +278,7 @@ public class WaitingPartQueries {
                         row.getString("part"),
                         row.getString("supplier"),
                         row.getString("gate_name"),
-                        lots(loose ? isItem(row.getString("ref"), row.getInt("item")) : isInUnit(goods))),
+                        lots(loose ? isItem(new BatchRef(row.getString("ref")), row.getInt("item")) : isInUnit(goods))),
                 row.getInt("parts"),
                 state,
                 Arrays.stream(GateRefusalReason.values())
@@ -289,7 +291,7 @@ public class WaitingPartQueries {
                 row.getLong("since"));
     }
 
-    private String printed(String ref, int index) {
+    private String printed(BatchRef ref, int index) {
         ItemCodeAccessService.RevealedCodes codes =
                 itemCodeAccessService.openOwn(user.required().organisation(), CodePurpose.SINGLE_ITEM, ref, 1);
         return codes.serial(index)

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.adoption.AdoptedBatchQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -52,13 +54,13 @@ class PartAssignmentChecker {
     }
 
     /** Empty when it may not: there is no such part number, no party, no drawn codes, or no valid authorisation. */
-    Optional<PartRegistrationContext> find(OrganisationId self, OrganisationId manufacturer, String product) {
+    Optional<PartRegistrationContext> find(OrganisationId self, OrganisationId manufacturer, ProductId product) {
         return organisationDirectory
                 .findParty(self, manufacturer, PartyScope.ACTIVE_OR_OFFERED)
                 .flatMap(party -> databases.inTransaction(manufacturer, () -> find(self, party, product)));
     }
 
-    private Optional<PartRegistrationContext> find(OrganisationId self, Party party, String product) {
+    private Optional<PartRegistrationContext> find(OrganisationId self, Party party, ProductId product) {
 
         boolean own = party.tenant().equals(self);
         Optional<PartNumber> number =
@@ -66,7 +68,7 @@ class PartAssignmentChecker {
         if (number.isEmpty() || !own && !supplierAuthorisationChecker.covers(party.id(), product)) {
             return Optional.empty();
         }
-        Set<String> drawn = own
+        Set<BatchRef> drawn = own
                 ? Set.of()
                 : partAllotmentRepository
                         .find(party.id(), product)

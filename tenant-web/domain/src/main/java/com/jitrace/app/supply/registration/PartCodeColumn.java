@@ -2,6 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.table.MappedTable.FieldRow;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ final class PartCodeColumn {
     private final List<String> cells;
     private final Map<String, Code> codes;
     private final Map<Code, IssuedItem> located;
-    private final Map<String, NavigableMap<Integer, Taken>> takenByBatch = new HashMap<>();
+    private final Map<BatchRef, NavigableMap<Integer, Taken>> takenByBatch = new HashMap<>();
 
     /** @param codes by the texts of the cells */
     PartCodeColumn(List<String> cells, Map<String, Code> codes, Map<Code, IssuedItem> located) {

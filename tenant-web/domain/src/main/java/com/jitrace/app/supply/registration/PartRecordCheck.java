@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
@@ -39,7 +40,7 @@ final class PartRecordCheck {
 
     private final Specification specification;
     private final String hash;
-    private final String product;
+    private final ProductId product;
     private final int row;
     private final DecimalMark decimalMark;
     private final List<FieldFault> faults = new ArrayList<>();
@@ -48,11 +49,11 @@ final class PartRecordCheck {
         this(assignment.specification().specification(), assignment.product(), row);
     }
 
-    PartRecordCheck(Specification specification, String product, int row) {
+    PartRecordCheck(Specification specification, ProductId product, int row) {
         this(specification, product, row, DecimalMark.NO_FILE);
     }
 
-    PartRecordCheck(Specification specification, String product, int row, DecimalMark decimalMark) {
+    PartRecordCheck(Specification specification, ProductId product, int row, DecimalMark decimalMark) {
         this.decimalMark = decimalMark;
         this.specification = specification;
         this.hash = specification.hash();

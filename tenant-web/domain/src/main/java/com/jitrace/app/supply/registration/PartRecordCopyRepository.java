@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.supply.part.ConfidentialValueOpening;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
@@ -32,7 +33,7 @@ class PartRecordCopyRepository {
                         "select r from StoredPartRecord r where r.ref = :ref and r.firstIndex <= :last"
                                 + " and r.lastIndex >= :first order by r.firstIndex",
                         StoredPartRecord.class)
-                .setParameter("ref", span.ref())
+                .setParameter("ref", Sql.ascii(span.ref()))
                 .setParameter("first", span.first())
                 .setParameter("last", span.last())
                 .list()
@@ -75,7 +76,7 @@ class PartRecordCopyRepository {
                                 + " and r.lastIndex >= :first and not exists (select o.id from OutboxMessage o"
                                 + " where o.id = r.outboxId and o.state = :refused)",
                         IndexSpan.class)
-                .setParameter("ref", within.ref())
+                .setParameter("ref", Sql.ascii(within.ref()))
                 .setParameter("first", within.first())
                 .setParameter("last", within.last())
                 .setParameter("refused", OutboxMessage.State.REFUSED)

@@ -8,6 +8,8 @@ import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
@@ -169,7 +171,7 @@ public class PartRecordImporter implements Importer {
                 check.file().rows().map(row -> row.text(PartSheetColumns.CODE)).toList());
         Optional<IssuedItem> first = codes.firstItem();
         Optional<PartRegistrationContext> assignment = first.flatMap(this::assignment);
-        first.ifPresent(item -> check.setFact(PRODUCT, item.productId()));
+        first.ifPresent(item -> check.setFact(PRODUCT, item.productId().value()));
         if (assignment.isPresent()) {
             return plan(check, assignment.get(), rows(check, assignment.get(), codes));
         } else if (check.isInJob()) {
@@ -226,7 +228,7 @@ public class PartRecordImporter implements Importer {
     }
 
     private Writer plan(ImportFileCheck check, PartRegistrationContext assignment, List<PartSheetRow> rows) {
-        Map<String, String> makers = new HashMap<>();
+        Map<BatchRef, PartyId> makers = new HashMap<>();
         Function<PartSheetRow, SupplierLotDayPlan.Statement> stated = row -> row.daysOf(makers.computeIfAbsent(
                 row.record().ref(), ref -> unitOfWork.inTransaction(() -> partRecordWriter.maker(assignment, ref))));
         List<SupplierLotDayPlan.Statement> statements =
@@ -303,7 +305,7 @@ public class PartRecordImporter implements Importer {
 
     /** Whether any item of a row has a record. */
     private Predicate<PartSheetRow> registered(List<PartSheetRow> rows) {
-        Map<String, BitSet> known = new HashMap<>();
+        Map<BatchRef, BitSet> known = new HashMap<>();
         partRecordWriter
                 .registered(rows.stream().map(PartSheetRow::record).toList())
                 .forEach(span ->

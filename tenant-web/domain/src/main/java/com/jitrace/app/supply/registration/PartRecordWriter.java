@@ -4,6 +4,8 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.supply.attachment.RecordCertificateWriter;
 import com.jitrace.app.supply.part.PartMakerQueries;
@@ -36,7 +38,7 @@ class PartRecordWriter {
     record Written(long row, List<String> commitments) {}
 
     /** A record with its commitment and its maker's party. */
-    record Draft(PartMeasurementRecord record, PartMeasurementRecord.Committed committed, String maker) {}
+    record Draft(PartMeasurementRecord record, PartMeasurementRecord.Committed committed, PartyId maker) {}
 
     private final PartCommissioner partCommissioner;
     private final QuotaReservation reserving;
@@ -101,10 +103,10 @@ class PartRecordWriter {
             List<PartMeasurementRecord> records,
             Optional<PlaceInput> where) {
         Specification demanded = assignment.specification().specification();
-        Map<String, String> makers = new HashMap<>();
+        Map<BatchRef, PartyId> makers = new HashMap<>();
         List<Draft> drafts = new ArrayList<>();
         for (PartMeasurementRecord one : records) {
-            String maker = makers.computeIfAbsent(one.ref(), ref -> maker(assignment, ref));
+            PartyId maker = makers.computeIfAbsent(one.ref(), ref -> maker(assignment, ref));
             drafts.add(
                     maker.equals(assignment.party().id())
                             ? new Draft(one, one.commit(demanded, this::salt), maker)
@@ -125,13 +127,13 @@ class PartRecordWriter {
     }
 
     /** The party that makes the parts of a batch: the author, unless that is the manufacturer and a supplier has drawn the batch. */
-    String maker(PartRegistrationContext assignment, String ref) {
-        return (assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.<String>empty())
+    PartyId maker(PartRegistrationContext assignment, BatchRef ref) {
+        return (assignment.own() ? partMakerQueries.drawerOf(ref) : Optional.<PartyId>empty())
                 .orElse(assignment.party().id());
     }
 
     /** A record that the manufacturer signs for its supplier. */
-    Draft entered(PartMeasurementRecord record, Specification demanded, String supplier, PartRecordOrigin by) {
+    Draft entered(PartMeasurementRecord record, Specification demanded, PartyId supplier, PartRecordOrigin by) {
         return new Draft(record, record.commit(demanded, this::salt, by.fields(supplier)), supplier);
     }
 

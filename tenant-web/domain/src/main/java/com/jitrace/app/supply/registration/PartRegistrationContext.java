@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.supply.part.PartNumber;
@@ -21,12 +23,12 @@ record PartRegistrationContext(
         boolean own,
         PartNumber number,
         SpecificationVersion specification,
-        Set<String> batches) {
+        Set<BatchRef> batches) {
     PartRegistrationContext {
         batches = Set.copyOf(batches);
     }
 
-    String product() {
+    ProductId product() {
         return number.productId();
     }
 
@@ -34,7 +36,7 @@ record PartRegistrationContext(
         return new PartCommissioner.Role(party, own, product());
     }
 
-    boolean mayUse(String ref) {
+    boolean mayUse(BatchRef ref) {
         return own || batches.contains(ref);
     }
 }

@@ -7,12 +7,12 @@ import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.measurement.MeasuredText;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
-import com.jitrace.app.organisation.tenancy.AsciiColumn;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.part.TracingMode;
@@ -189,7 +189,7 @@ public class PartRegistrationService {
         } else if (record.lot().isEmpty()) {
             return List.of(FieldFault.of(PartSheetColumns.LOT, "part.days-need-lot"));
         }
-        String maker =
+        PartyId maker =
                 databases.inTransaction(who.organisation(), () -> partRecordWriter.maker(assignment, record.ref()));
         List<SupplierLotDayPlan.Statement> stated =
                 List.of(new SupplierLotDayPlan.Statement(0, maker, record.lot(), days));
@@ -221,7 +221,7 @@ public class PartRegistrationService {
         List<ItemNumberRange> known = databases.inTransaction(
                 user.required().organisation(),
                 () -> partRecordCopyRepository.registered(
-                        new ItemNumberRange(AsciiColumn.searchValue(parts.ref()), parts.first(), parts.last())));
+                        new ItemNumberRange(parts.ref(), parts.first(), parts.last())));
         BitSet registered = new BitSet();
         known.forEach(span -> registered.set(span.first(), span.last() + 1));
         int missing = registered.nextClearBit(Math.max(0, parts.first()));

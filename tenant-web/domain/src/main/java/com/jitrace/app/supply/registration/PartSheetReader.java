@@ -4,6 +4,7 @@ import com.jitrace.app.goods.lot.LotDateColumns;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.measurement.MeasuredColumns;
 import com.jitrace.app.measurement.MeasuredHeader;
 import com.jitrace.app.measurement.MeasuredText;
@@ -38,7 +39,7 @@ final class PartSheetReader {
     private final ImportFileCheck check;
     private final MappedTable file;
     private final Specification specification;
-    private final String product;
+    private final ProductId product;
     private final UploadedZip archive;
     private final DecimalMark decimalMark;
     private final LotDateColumns dateColumns;
@@ -47,7 +48,7 @@ final class PartSheetReader {
     private final List<Integer> quantityUnitColumns;
     private final String quantityUnit;
 
-    PartSheetReader(ImportFileCheck check, Specification specification, String product, UploadedZip archive) {
+    PartSheetReader(ImportFileCheck check, Specification specification, ProductId product, UploadedZip archive) {
         this.check = check;
         this.file = check.file();
         this.specification = specification;

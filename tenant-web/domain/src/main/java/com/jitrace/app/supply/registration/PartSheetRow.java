@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
 import com.jitrace.app.supply.specification.SpecificationCharacteristic;
@@ -30,12 +32,12 @@ record PartSheetRow(
     }
 
     /** The same row for the items of this batch from this index on. */
-    PartSheetRow at(String ref, int first) {
+    PartSheetRow at(BatchRef ref, int first) {
         return new PartSheetRow(
                 line, record.about(ref, first, first + pieces - 1), pieces, hasSerial, days, fileName, deviations);
     }
 
-    SupplierLotDayPlan.Statement daysOf(String maker) {
+    SupplierLotDayPlan.Statement daysOf(PartyId maker) {
         return new SupplierLotDayPlan.Statement(line, maker, record.lot(), days);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.text.LocalisableMessage;
 import jakarta.enterprise.context.Dependent;
@@ -24,7 +25,7 @@ class RepeatedSerialFinder {
     }
 
     /** @param rows of parts that have no record yet */
-    List<LocalisableMessage> notes(String product, List<PartSheetRow> rows) {
+    List<LocalisableMessage> notes(ProductId product, List<PartSheetRow> rows) {
         List<PartSheetRow> numbered =
                 rows.stream().filter(PartSheetRow::hasSerial).toList();
         Set<String> used = partRepository.usedSerials(

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.media.MediaFileCopier;
 import com.jitrace.app.goods.unit.ShippedContents;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -91,9 +93,10 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
                         .flatMap(span -> partRecordCopyRepository.commitments(span).stream())
                         .distinct()
                         .toList());
-        List<OrganisationId> others = organisationDirectory.partyById(ship.to()).map(Party::organisation).stream()
-                .filter(to -> !to.equals(from) && !to.equals(tenant))
-                .toList();
+        List<OrganisationId> others =
+                organisationDirectory.partyById(new PartyId(ship.to())).map(Party::organisation).stream()
+                        .filter(to -> !to.equals(from) && !to.equals(tenant))
+                        .toList();
         IntStream.iterate(0, at -> at < commitments.size(), at -> at + RECORDS_MAX)
                 .forEach(at -> {
                     List<String> some = commitments.subList(at, Math.min(commitments.size(), at + RECORDS_MAX));
@@ -142,7 +145,8 @@ public class ShippedPartRecordCopier implements PreSubmitDataTransfer {
         for (BatchItems items : contents.furtherItems()) {
             items.ranges()
                     .ranges()
-                    .forEach(range -> spans.add(new ItemNumberRange(items.batch(), range.first(), range.last())));
+                    .forEach(range ->
+                            spans.add(new ItemNumberRange(new BatchRef(items.batch()), range.first(), range.last())));
         }
         return spans;
     }

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.recording.PartCommissioner;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.PartMeasurementRecord;
@@ -70,7 +71,7 @@ public class SuppliedItemStandInRegistrar {
 
     /** Equal neighbours share a record. It has only the values for which the customer's specification asks. */
     private static List<PartMeasurementRecord> records(
-            PartRegistrationContext assignment, String ref, List<MakersData> items) {
+            PartRegistrationContext assignment, BatchRef ref, List<MakersData> items) {
         Set<String> asked = assignment.specification().specification().characteristics().stream()
                 .map(SpecificationCharacteristic::name)
                 .collect(Collectors.toSet());

@@ -3,6 +3,8 @@ package com.jitrace.app.supply.registration;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotForm;
 import com.jitrace.app.goods.movement.step.LabelLotDateReader;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.importing.ImportRowChange;
 import com.jitrace.app.table.FieldFault;
 import java.util.Comparator;
@@ -18,17 +20,17 @@ final class SupplierLotDayPlan {
      *
      * @param line 0 for a single record
      */
-    record Statement(int line, String maker, String lot, LotDates days) {}
+    record Statement(int line, PartyId maker, String lot, LotDates days) {}
 
     /** Capitals do not matter in a lot's number. */
     private static final Comparator<Statement> BY_LOT =
             Comparator.comparing(Statement::maker).thenComparing(Statement::lot, String.CASE_INSENSITIVE_ORDER);
 
-    private final String product;
+    private final ProductId product;
     private final Map<Statement, LotDates> stored = new TreeMap<>(BY_LOT);
     private final Map<Statement, LotDates> stated = new TreeMap<>(BY_LOT);
 
-    SupplierLotDayPlan(String product) {
+    SupplierLotDayPlan(ProductId product) {
         this.product = product;
     }
 
@@ -54,7 +56,7 @@ final class SupplierLotDayPlan {
         return contradiction;
     }
 
-    String product() {
+    ProductId product() {
         return product;
     }
 
@@ -73,8 +75,8 @@ final class SupplierLotDayPlan {
     }
 
     /** The new days of those of these rows' lots that change, by maker and lot. */
-    Map<String, Map<String, LotDates>> changes(List<Statement> rows) {
-        Map<String, Map<String, LotDates>> changes = new TreeMap<>();
+    Map<PartyId, Map<String, LotDates>> changes(List<Statement> rows) {
+        Map<PartyId, Map<String, LotDates>> changes = new TreeMap<>();
         rows.stream()
                 .filter(row -> !after(row).equals(before(row)))
                 .forEach(row -> changes.computeIfAbsent(

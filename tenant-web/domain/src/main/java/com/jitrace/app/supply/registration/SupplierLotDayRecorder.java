@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.lot.LotDates;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.hold.SupplierLotRepository;
 import com.jitrace.app.supply.part.PartMakerQueries;
 import com.jitrace.app.table.FieldFault;
@@ -30,7 +32,7 @@ class SupplierLotDayRecorder {
      * @param faults gets the contradictions
      */
     SupplierLotDayPlan plan(
-            String product,
+            ProductId product,
             boolean byManufacturer,
             List<SupplierLotDayPlan.Statement> rows,
             Consumer<FieldFault> faults) {
@@ -53,7 +55,7 @@ class SupplierLotDayRecorder {
 
     /** Repeatable. Returns whether a lot of these rows changes. */
     boolean store(SupplierLotDayPlan plan, List<SupplierLotDayPlan.Statement> rows) {
-        Map<String, Map<String, LotDates>> changes = plan.changes(rows);
+        Map<PartyId, Map<String, LotDates>> changes = plan.changes(rows);
         changes.forEach((maker, lots) -> supplierLotRepository.store(maker, plan.product(), lots));
         return !changes.isEmpty();
     }

@@ -1,5 +1,9 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
+
 /**
  * A sheet of a supplier for whose parts a batch of codes was issued.
  *
@@ -8,9 +12,9 @@ package com.jitrace.app.supply.registration;
  * @param outboxId issues the batch, and then registers its last parts
  */
 public record SupplierSheet(
-        String ref,
-        String partyId,
-        String productId,
+        BatchRef ref,
+        PartyId partyId,
+        ProductId productId,
         int pieces,
         boolean marks,
         String orderNumber,

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -49,7 +51,7 @@ public class SupplierSheetAllotmentFinder {
 
     /** Empty unless the supplier has a grant of codes and is authorised to make the part number. Call it outside transactions. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER})
-    public Optional<SupplierSheetTarget> find(String party, String product) {
+    public Optional<SupplierSheetTarget> find(PartyId party, ProductId product) {
         return unitOfWork
                 .inTransaction(() -> partAllotmentRepository
                         .find(party, product)

@@ -1,6 +1,8 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.PartsBoxLabel;
 import com.jitrace.app.supply.part.StoredPartRecord;
@@ -55,7 +57,7 @@ class SupplierSheetBoxes {
         return boxes.isEmpty() || isTracedByLot(boxes.getFirst().productId()) ? boxes : List.of();
     }
 
-    private boolean isTracedByLot(String product) {
+    private boolean isTracedByLot(ProductId product) {
         return partRepository.number(product).orElseThrow().tracing() == TracingMode.LOT;
     }
 
@@ -78,11 +80,11 @@ class SupplierSheetBoxes {
     }
 
     /** Packs the record's pieces and puts their box on its way to the gate. Nobody may sign for a supplier, so its customer ships to itself. */
-    static List<Statement> delivery(StoredPartRecord record, String brandParty) {
+    static List<Statement> delivery(StoredPartRecord record, PartyId brandParty) {
         EventGoods.Loose pieces = new EventGoods.Loose(
-                List.of(new BatchItems(record.ref(), IndexRanges.of(record.first(), record.last()))));
+                List.of(new BatchItems(record.ref().value(), IndexRanges.of(record.first(), record.last()))));
         return List.of(
                 new PackGoodsStatement(unitOf(record), PackingStatement.Contents.of(pieces), EventDetails.none()),
-                new ShipStatement(EventGoods.unit(unitOf(record)), brandParty, EventDetails.none()));
+                new ShipStatement(EventGoods.unit(unitOf(record)), brandParty.value(), EventDetails.none()));
     }
 }

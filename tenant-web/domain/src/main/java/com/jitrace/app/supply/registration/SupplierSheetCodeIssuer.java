@@ -9,6 +9,8 @@ import com.jitrace.app.goods.code.QuotaReservation;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.part.AllotmentLookup;
@@ -51,7 +53,7 @@ class SupplierSheetCodeIssuer {
     }
 
     /** Returns the name of a batch; call it before the transaction. */
-    String prepare(SupplierSheetPlan plan) {
+    BatchRef prepare(SupplierSheetPlan plan) {
         if (plan.target().allotment().hasMarks()) {
             supplierLabelAdopter.prepare(unitOfWork.user().organisation());
         }
@@ -64,7 +66,7 @@ class SupplierSheetCodeIssuer {
     }
 
     /** Returns the submission. */
-    long issue(SupplierSheetPlan plan, String ref, List<PartSheetRow> rows) {
+    long issue(SupplierSheetPlan plan, BatchRef ref, List<PartSheetRow> rows) {
         int pieces = rows.stream().mapToInt(PartSheetRow::pieces).sum();
         SignedInUser who = unitOfWork.user();
         SupplierSheetTarget target = plan.target();
@@ -80,7 +82,7 @@ class SupplierSheetCodeIssuer {
                     .adopt(
                             who,
                             target.part(),
-                            "",
+                            PartyId.NONE,
                             new SupplierLabelAdopter.ForeignLabels(
                                     ref, target.part().gtin(), SupplierLabelAdopter.OF_MARKS, marks))
                     .ifPresent(fault -> {

@@ -5,6 +5,8 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.media.UploadedZip;
 import com.jitrace.app.goods.media.UploadedZipRepository;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -67,13 +69,13 @@ public class SupplierSheetImporter implements Importer {
     }
 
     /** @param party the supplier's */
-    public static ImportOptions options(String party, String product) {
-        return ImportOptions.of(PARTY, party).with(PRODUCT, product);
+    public static ImportOptions options(PartyId party, String product) {
+        return ImportOptions.of(PARTY, party.value()).with(PRODUCT, product);
     }
 
     /** For the link of an order, whose sheets may have so many pieces together. */
-    public static ImportOptions options(String party, String product, String order, long piecesMax) {
-        return options(party, product).with(ORDER, order).with(PIECES_MAX, String.valueOf(piecesMax));
+    public static ImportOptions options(PartyId party, ProductId product, String order, long piecesMax) {
+        return options(party, product.value()).with(ORDER, order).with(PIECES_MAX, String.valueOf(piecesMax));
     }
 
     @Override
@@ -98,7 +100,7 @@ public class SupplierSheetImporter implements Importer {
 
     private SupplierSheetTarget target(ImportOptions options) throws UnreadableTableException {
         return supplierSheetAllotmentFinder
-                .find(options.text(PARTY), options.text(PRODUCT))
+                .find(new PartyId(options.text(PARTY)), new ProductId(options.text(PRODUCT)))
                 .orElseThrow(() -> new UnreadableTableException("sheet.not-authorised"));
     }
 

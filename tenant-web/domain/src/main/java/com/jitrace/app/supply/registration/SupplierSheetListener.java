@@ -2,6 +2,8 @@ package com.jitrace.app.supply.registration;
 
 import com.google.zxing.Result;
 import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.event.DomainEventListener;
 import com.jitrace.app.organisation.event.StoredEvent;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -58,16 +60,17 @@ class SupplierSheetListener implements DomainEventListener {
     public Result handle(OrganisationId brand, StoredEvent event) {
         EntryCertifiedEvent issue = event.as(EntryCertifiedEvent.class);
         return databases.inTransaction(brand, () -> {
-            if (sheets.beginRegistration(issue.subject())) {
-                List<StoredPartRecord> records = partMakerQueries.records(issue.subject());
+            if (sheets.beginRegistration(new BatchRef(issue.subject()))) {
+                List<StoredPartRecord> records = partMakerQueries.records(new BatchRef(issue.subject()));
                 List<StoredPartRecord> boxes = supplierSheetBoxes.among(records);
                 supplierSheetBoxes.number(boxes);
                 Set<StoredPartRecord> boxed = Set.copyOf(boxes);
                 for (int from = 0; from < records.size(); from += RECORDS_MAX) {
                     List<StoredPartRecord> some = records.subList(from, Math.min(records.size(), from + RECORDS_MAX));
-                    long submission = outbox.addAgain(brand, issue.author(), entries(issue.author(), some, boxed));
+                    long submission = outbox.addAgain(
+                            brand, new PartyId(issue.author()), entries(new PartyId(issue.author()), some, boxed));
                     some.forEach(one -> one.sentWith(submission));
-                    sheets.registeredWith(issue.subject(), submission);
+                    sheets.registeredWith(new BatchRef(issue.subject()), submission);
                 }
             }
             return Result.DONE;
@@ -75,7 +78,7 @@ class SupplierSheetListener implements DomainEventListener {
     }
 
     private static List<Statement> entries(
-            String brandParty, List<StoredPartRecord> records, Set<StoredPartRecord> boxed) {
+            PartyId brandParty, List<StoredPartRecord> records, Set<StoredPartRecord> boxed) {
         List<Statement> entries = new ArrayList<>(PartCommissioner.entries(
                 brandParty,
                 records.stream()

@@ -99,7 +99,7 @@ class SupplierSheetRecordReader {
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.RELEASED)
                         && run.state().addressee().equals(stored.authorParty()))
-                .map(run -> new BatchItems(stored.ref(), IndexRanges.of(run.first(), run.last())))
+                .map(run -> new BatchItems(stored.ref().value(), IndexRanges.of(run.first(), run.last())))
                 .toList();
     }
 }

@@ -1,5 +1,8 @@
 package com.jitrace.app.supply.registration;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -37,8 +40,8 @@ public class SupplierSheetRepository {
                 .execute(session);
     }
 
-    Optional<SupplierSheet> find(String ref) {
-        return Sql.of("SELECT " + COLUMNS + " FROM part_sheet WHERE ref = ?", Sql.ascii(ref))
+    Optional<SupplierSheet> find(BatchRef ref) {
+        return Sql.of("SELECT " + COLUMNS + " FROM part_sheet WHERE ref = ?", ref)
                 .first(session, SupplierSheet.class);
     }
 
@@ -51,18 +54,18 @@ public class SupplierSheetRepository {
     }
 
     /** Locks the sheet; false if the batch has none, or its parts are sent already. */
-    boolean beginRegistration(String ref) {
+    boolean beginRegistration(BatchRef ref) {
         return Sql.of("UPDATE part_sheet SET is_registered = TRUE WHERE ref = ? AND NOT is_registered", ref)
                         .update(session)
                 > 0;
     }
 
-    void registeredWith(String ref, long submission) {
+    void registeredWith(BatchRef ref, long submission) {
         Sql.of("UPDATE part_sheet SET outbox_id = ? WHERE ref = ?", submission, ref)
                 .execute(session);
     }
 
-    long piecesOfOrder(String party, String product, String number) {
+    long piecesOfOrder(PartyId party, ProductId product, String number) {
         return Sql.of(
                         "SELECT COALESCE(SUM(pieces), 0) FROM part_sheet WHERE party_id = ? AND product_id = ? AND order_number = ?",
                         party,

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
@@ -76,7 +77,7 @@ public class SupplierSheetService {
     }
 
     /** One file of labels as PDF; empty unless the sheet has one that begins with this label. */
-    public Optional<byte[]> labels(String ref, int first) {
+    public Optional<byte[]> labels(BatchRef ref, int first) {
         return unitOfWork
                 .inTransaction(() -> sheets.find(ref).map(this::listed))
                 .filter(listed -> listed.labelFiles().contains(first))

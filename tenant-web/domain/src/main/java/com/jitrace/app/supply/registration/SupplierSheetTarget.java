@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.registration;
 
 import com.jitrace.app.goods.catalogue.Product;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.part.CodeAllotment;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Specification;
@@ -17,7 +18,7 @@ public record SupplierSheetTarget(
         TracingMode tracing,
         Specification specification,
         long codesLeft) {
-    String supplier() {
+    PartyId supplier() {
         return allotment.partyId();
     }
 }

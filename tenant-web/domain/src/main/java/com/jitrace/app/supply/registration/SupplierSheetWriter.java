@@ -4,6 +4,9 @@ import com.jitrace.app.goods.expected.ItemListJoiner;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RefusalRollbackException;
 import com.jitrace.app.goods.recording.PartCommissioner;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.Identifier;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.importing.ImportRun;
@@ -68,12 +71,12 @@ class SupplierSheetWriter {
     /** @param piecesMax of all sheets of the plan's order, if it has one */
     SaveResult write(SupplierSheetPlan plan, long piecesMax, ImportRun run) {
         // the chain takes the parts of one batch together, so a sheet of several days gets several
-        Map<String, List<PartSheetRow>> batches = new LinkedHashMap<>();
+        Map<BatchRef, List<PartSheetRow>> batches = new LinkedHashMap<>();
         for (List<PartSheetRow> rows :
                 PartCommissioner.portions(plan.added(), PartSheetColumns.ROWS_MAX, PartSheetRow::pieces)) {
             batches.put(supplierSheetCodeIssuer.prepare(plan), rows);
         }
-        String brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
+        PartyId brand = organisationDirectory.brandParty(unitOfWork.user().organisation());
         try {
             return unitOfWork.inTransaction(() -> {
                 supplierSheetCodeIssuer.lock();
@@ -95,7 +98,7 @@ class SupplierSheetWriter {
                             .distinct()
                             .count();
                     return new SaveResult.Stored(
-                            List.copyOf(batches.keySet()), plan.added().size(), (int) changed, submissions);
+                            Identifier.values(batches.keySet()), plan.added().size(), (int) changed, submissions);
                 });
             });
         } catch (RefusalRollbackException e) {
@@ -105,7 +108,7 @@ class SupplierSheetWriter {
         }
     }
 
-    private List<Long> add(SupplierSheetPlan plan, Map<String, List<PartSheetRow>> batches, long piecesMax) {
+    private List<Long> add(SupplierSheetPlan plan, Map<BatchRef, List<PartSheetRow>> batches, long piecesMax) {
         SupplierSheetTarget target = plan.target();
         if (isAnyStored(plan)) {
             throw SupplierSheetCodeIssuer.refused("sheet.meanwhile");
@@ -120,7 +123,7 @@ class SupplierSheetWriter {
     }
 
     /** Returns the submission of the batch, without which its records do not count. */
-    private long addBatch(SupplierSheetPlan plan, String ref, List<PartSheetRow> rows) {
+    private long addBatch(SupplierSheetPlan plan, BatchRef ref, List<PartSheetRow> rows) {
         SupplierSheetTarget target = plan.target();
         long issue = supplierSheetCodeIssuer.issue(plan, ref, rows);
         List<PartRecordWriter.Draft> drafts = new ArrayList<>();
@@ -143,7 +146,7 @@ class SupplierSheetWriter {
                 issue,
                 false));
         if (!plan.order().isEmpty()) {
-            eventPublisher.publish(new SupplierSheetReceivedEvent(ref, target.supplierName(), plan.order()));
+            eventPublisher.publish(new SupplierSheetReceivedEvent(ref.value(), target.supplierName(), plan.order()));
         }
         return issue;
     }
@@ -156,7 +159,7 @@ class SupplierSheetWriter {
     }
 
     /** Puts parts that were sent back on their way to the gate again; their supplier has recorded no receipt. Returns the submissions. */
-    private List<Long> deliverAgain(SignedInUser who, String brandParty, List<StoredPartRecord> sentBack) {
+    private List<Long> deliverAgain(SignedInUser who, PartyId brandParty, List<StoredPartRecord> sentBack) {
         List<StoredPartRecord> boxes =
                 sentBack.stream().filter(supplierSheetBoxes::isSentBack).toList();
         List<List<BatchItems>> loose = ItemListJoiner.portions(ItemListJoiner.joined(sentBack.stream()
@@ -170,7 +173,8 @@ class SupplierSheetWriter {
                         brandParty,
                         AuthorisableAct.SHIP.written(),
                         who,
-                        List.of(new ShipStatement(goods, brandParty, Optional.of(brandParty), EventDetails.none()))))
+                        List.of(new ShipStatement(
+                                goods, brandParty.value(), Optional.of(brandParty.value()), EventDetails.none()))))
                 .toList();
     }
 }

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -95,7 +97,7 @@ public class ExpectedPartAppearanceService {
         });
     }
 
-    private Optional<String> picture(OrganisationId brand, String product, String ref) {
+    private Optional<String> picture(OrganisationId brand, ProductId product, BatchRef ref) {
         return productCatalogue.firstPicture(brand, product).map(hash -> "/media/" + ref + "/" + hash + ".jpg");
     }
 

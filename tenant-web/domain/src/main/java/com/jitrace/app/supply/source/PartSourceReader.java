@@ -7,6 +7,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -36,7 +37,7 @@ public class PartSourceReader {
     private static final Set<Role> READERS = Set.of(Role.AUDITOR, Role.BRAND_ADMIN, Role.BRAND_USER, Role.CLERK);
 
     /** By batch, the first maker of bought goods. A batch has it before any of its records, and for good. */
-    private final Cache<String, Optional<OrganisationId>> makers =
+    private final Cache<BatchRef, Optional<OrganisationId>> makers =
             Caffeine.newBuilder().maximumSize(BATCHES_CACHED_MAX).build();
 
     private final UnitOfWork unitOfWork;
@@ -67,7 +68,7 @@ public class PartSourceReader {
 
     /** Those of these items, at most some hundred, that are parts supplied to the signed-in manufacturer. Their labels are short, because anybody who may trace can count through the item numbers. */
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.DISTRIBUTOR, Role.SUPPLIER, Role.CLERK, Role.AUDITOR})
-    public List<PartSource> read(String ref, IndexSpan items) {
+    public List<PartSource> read(BatchRef ref, IndexSpan items) {
         SignedInUser who = unitOfWork.user();
         return READERS.stream().anyMatch(who::has) ? read(who.organisation(), ref, items) : List.of();
     }
@@ -87,7 +88,7 @@ public class PartSourceReader {
                 .findFirst();
     }
 
-    private List<PartSource> read(OrganisationId manufacturer, String ref, IndexSpan items) {
+    private List<PartSource> read(OrganisationId manufacturer, BatchRef ref, IndexSpan items) {
         if (itemCodeAccessService
                 .findBatch(ref)
                 .filter(batch -> batch.brand().equals(manufacturer))
@@ -126,7 +127,7 @@ public class PartSourceReader {
             String supplier,
             IndexSpan items,
             boolean wholeLabels) {
-        String ref = record.ref();
+        BatchRef ref = record.ref();
         Optional<String> brand =
                 firstMaker(ref).flatMap(organisationDirectory::find).map(Organisation::name);
         Optional<PartRecordOrigin> entered = record.entered();
@@ -153,7 +154,7 @@ public class PartSourceReader {
         });
     }
 
-    private Optional<OrganisationId> firstMaker(String ref) {
+    private Optional<OrganisationId> firstMaker(BatchRef ref) {
         return Optional.ofNullable(makers.getIfPresent(ref)).orElseGet(() -> {
             Optional<OrganisationId> found = standInOriginService.withOriginals(ref).stream()
                     .skip(1)

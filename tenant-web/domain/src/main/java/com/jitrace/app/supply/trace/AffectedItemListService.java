@@ -5,6 +5,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -81,7 +83,7 @@ public class AffectedItemListService {
     /** Empty if the search stopped at its limit, because a part of the list would look like all of it. */
     public Optional<AffectedTable> csv(TraceOrigin origin) {
         WhereUsedFinder.Found found = whereUsedFinder.of(unitOfWork.user().organisation(), origin);
-        Map<String, BitSet> byRef = new TreeMap<>();
+        Map<BatchRef, BitSet> byRef = new TreeMap<>();
         found.items()
                 .stretches()
                 .forEach(some ->
@@ -90,7 +92,7 @@ public class AffectedItemListService {
                 ? Optional.empty()
                 : Optional.of(out -> {
                     out.write(CsvLineWriter.of(HEADER));
-                    for (Map.Entry<String, BitSet> batch : byRef.entrySet()) {
+                    for (Map.Entry<BatchRef, BitSet> batch : byRef.entrySet()) {
                         write(out, codeLookup.findBatch(batch.getKey()).orElseThrow(), batch.getValue());
                     }
                 });
@@ -112,14 +114,16 @@ public class AffectedItemListService {
                     ProductDelivery delivery = deliveries.getOrDefault(index, ProductDelivery.NONE);
                     out.write(CsvLineWriter.of(List.of(
                             batch.ref() + "/" + index,
-                            batch.ref(),
+                            batch.ref().value(),
                             String.valueOf(index + 1),
                             batch.gtin().value(),
                             product,
                             names.computeIfAbsent(state.lot(), this::label),
                             state.status(),
-                            names.computeIfAbsent(state.custodian(), partyNameLookup::of),
-                            names.computeIfAbsent(state.addressee(), partyNameLookup::of),
+                            names.computeIfAbsent(
+                                    state.custodian().value(), party -> partyNameLookup.of(new PartyId(party))),
+                            names.computeIfAbsent(
+                                    state.addressee().value(), party -> partyNameLookup.of(new PartyId(party))),
                             state.status().equals(ItemState.SOLD) ? state.region() : state.place(),
                             delivery.customer(),
                             delivery.order(),
@@ -130,7 +134,7 @@ public class AffectedItemListService {
     }
 
     /** By index, for the items of one query. */
-    private Map<Integer, ProductDelivery> deliveries(String ref, BitSet items, int from) {
+    private Map<Integer, ProductDelivery> deliveries(BatchRef ref, BitSet items, int from) {
         BitSet some = items.get(0, from + ITEMS_PER_QUERY_MAX);
         some.clear(0, from);
         Map<Integer, ProductDelivery> byIndex = new HashMap<>();
@@ -140,7 +144,7 @@ public class AffectedItemListService {
         return byIndex;
     }
 
-    private List<ItemStateRun> visibleRuns(String ref, int first, int last) {
+    private List<ItemStateRun> visibleRuns(BatchRef ref, int first, int last) {
         return unitOfWork
                 .inTransaction(() -> ItemStateRun.within(readModelQueries.runs(ref, first, last), first, last))
                 .stream()

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -59,7 +60,7 @@ public class AffectedProductService {
                 found.cut() || rows.size() > AffectedProducts.ROWS_MAX);
     }
 
-    private List<AffectedProducts.Row> rows(String ref, BitSet items, BitSet containers) {
+    private List<AffectedProducts.Row> rows(BatchRef ref, BitSet items, BitSet containers) {
         Map<String, BitSet> byStatus = unitOfWork.inTransaction(() -> outermostByStatus(ref, items));
         if (byStatus.isEmpty()) {
             return List.of();
@@ -84,7 +85,7 @@ public class AffectedProductService {
     }
 
     /** The runs that the organisation may see and that are not built in. They can have other items too. */
-    private Map<String, BitSet> outermostByStatus(String ref, BitSet items) {
+    private Map<String, BitSet> outermostByStatus(BatchRef ref, BitSet items) {
         Map<String, BitSet> byStatus = new TreeMap<>();
         readModelQueries.standings(ref, items, (first, last, status, custodian, addressee) -> {
             if (!status.isEmpty() && !status.equals(ItemState.CONSUMED)) {

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.Map;
 
 /**
@@ -29,7 +30,7 @@ public record FaultImpactSummary(
         Map<String, Long> stock,
         boolean cut,
         MaterialMeasureUnit unit,
-        Map<String, Long> byBatch) {
+        Map<BatchRef, Long> byBatch) {
     /** Most items that are counted. */
     public static final long ITEMS_MAX = 5_000_000;
 

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -77,7 +78,7 @@ public class HeldPartService {
                         .orElse(ItemSet.NONE);
         List<ItemReference> items = wanted.stretches().stream()
                 .flatMap(some -> IntStream.rangeClosed(some.first(), some.last())
-                        .mapToObj(index -> new ItemReference(some.ref(), index)))
+                        .mapToObj(index -> new ItemReference(some.ref().value(), index)))
                 .limit(PARTS_MAX)
                 .toList();
         return ListRows.of(items, query).map(this::read);
@@ -85,10 +86,11 @@ public class HeldPartService {
 
     private HeldPart read(ItemReference item) {
         IndexSpan one = new IndexSpan(item.index(), item.index());
-        String product = productNameService.find(item.batch()).orElse("");
-        Optional<PartSource> source = sources.read(item.batch(), one).stream().findFirst();
+        String product = productNameService.find(new BatchRef(item.batch())).orElse("");
+        Optional<PartSource> source =
+                sources.read(new BatchRef(item.batch()), one).stream().findFirst();
         return unitOfWork.inTransaction(() -> {
-            ItemState state = readModelQueries.state(item.batch(), item.index());
+            ItemState state = readModelQueries.state(new BatchRef(item.batch()), item.index());
             return new HeldPart(
                     item.toString(),
                     product,
@@ -109,15 +111,19 @@ public class HeldPartService {
                     .map(row -> ItemNumberRange.of(row.ref(), row.run().span()));
         }
         return ItemStateRun.within(
-                        readModelQueries.runs(hold.target(), hold.first(), hold.last()), hold.first(), hold.last())
+                        readModelQueries.runs(new BatchRef(hold.target()), hold.first(), hold.last()),
+                        hold.first(),
+                        hold.last())
                 .stream()
                 .filter(run -> !NOT_IN_STORE.contains(run.state().status()))
-                .map(run -> ItemNumberRange.of(hold.target(), run.span()));
+                .map(run -> ItemNumberRange.of(new BatchRef(hold.target()), run.span()));
     }
 
     /** The item that this one is built into, like 7F3KQ/12; or "". */
     private String around(ItemReference item) {
-        return partQueries.usesOf(item.batch(), new IndexSpan(item.index(), item.index()), Trace.NODES_MAX).stream()
+        return partQueries
+                .usesOf(new BatchRef(item.batch()), new IndexSpan(item.index(), item.index()), Trace.NODES_MAX)
+                .stream()
                 .filter(InstalledPartRange::inside)
                 .map(use -> use.parentRef() + "/" + use.parentIndex())
                 .findFirst()

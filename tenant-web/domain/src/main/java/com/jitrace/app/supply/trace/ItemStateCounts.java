@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemRunRepository;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.ItemNumberRange;
@@ -22,7 +23,7 @@ public record ItemStateCounts(List<Standing> all) {
      * @param addressee party id to which they are under way, or ""
      * @param place ISO 3166-2 region where they were sold, else where they were last received or released, or ""
      */
-    public record Standing(String status, String custodian, String addressee, String place, long items) {}
+    public record Standing(String status, PartyId custodian, PartyId addressee, String place, long items) {}
 
     /** Most groups; of a range with more, the largest are shown. */
     private static final int GROUPS_MAX = 200;
@@ -55,7 +56,7 @@ public record ItemStateCounts(List<Standing> all) {
             told += count;
         }
         if (told < items.count()) {
-            counted.merge(new Standing("", "", "", "", 0), items.count() - told, Long::sum);
+            counted.merge(new Standing("", PartyId.NONE, PartyId.NONE, "", 0), items.count() - told, Long::sum);
         }
         return new ItemStateCounts(counted.entrySet().stream()
                 .map(e -> new Standing(

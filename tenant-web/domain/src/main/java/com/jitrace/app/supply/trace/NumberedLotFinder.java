@@ -3,6 +3,9 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.ProductionLot;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.link.SupplyShipmentRepository;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
@@ -44,7 +47,7 @@ class NumberedLotFinder {
      * @param maker the party of those records, or "" for an own lot
      * @param counted whether it has pieces without codes
      */
-    record Lot(String id, String product, String maker, ItemSet items, boolean counted) {
+    record Lot(String id, ProductId product, PartyId maker, ItemSet items, boolean counted) {
 
         /** The text that names this lot alone. */
         String reference() {
@@ -90,7 +93,7 @@ class NumberedLotFinder {
     List<Lot> find(String text) {
         Matcher item = LOT_OF_ITEM.matcher(text);
         if (item.matches()) {
-            return ofItem(item.group(1), Integer.parseInt(item.group(2)));
+            return ofItem(new BatchRef(item.group(1)), Integer.parseInt(item.group(2)));
         }
         List<Lot> own = own(text);
         List<StoredPartRecord> all = partRepository.numbered(text);
@@ -113,8 +116,8 @@ class NumberedLotFinder {
         return ids.stream()
                 .map(id -> new Lot(
                         id,
-                        partQueries.lot(id).map(CertifiedLot::productId).orElse(""),
-                        "",
+                        partQueries.lot(id).map(CertifiedLot::productId).orElse(ProductId.NONE),
+                        PartyId.NONE,
                         ItemSet.of(partQueries.itemsOf(id).stream()
                                 .map(row ->
                                         ItemNumberRange.of(row.ref(), row.run().span()))
@@ -124,7 +127,7 @@ class NumberedLotFinder {
                 .toList();
     }
 
-    private List<Lot> ofItem(String ref, int index) {
+    private List<Lot> ofItem(BatchRef ref, int index) {
         return partRepository.records(ref, index).stream()
                 .flatMap(record -> recorded(Stream.concat(
                                         Stream.of(record),
@@ -138,7 +141,7 @@ class NumberedLotFinder {
     }
 
     private static List<String> lotKey(StoredPartRecord record) {
-        return List.of(record.authorParty(), record.productId(), record.lot());
+        return List.of(record.authorParty().value(), record.productId().value(), record.lot());
     }
 
     private List<Lot> recorded(List<StoredPartRecord> records) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -29,7 +30,7 @@ public class PartyNameLookup {
     }
 
     /** The own name, a brand's public name, a partner's name, or the beginning of the party's id. */
-    public String of(String id) {
+    public String of(PartyId id) {
         Optional<Party> party = organisationDirectory.partyById(id);
         if (party.filter(known -> known.organisation().equals(unitOfWork.user().organisation()))
                 .isPresent()) {
@@ -39,6 +40,6 @@ public class PartyNameLookup {
                 .flatMap(known -> organisationDirectory.find(known.organisation()))
                 .map(Organisation::name)
                 .or(() -> unitOfWork.inTransaction(() -> partnershipRepository.nameOf(id)))
-                .orElseGet(() -> id.substring(0, Math.min(8, id.length())));
+                .orElseGet(() -> id.value().substring(0, Math.min(8, id.value().length())));
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.despatch.DespatchRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
@@ -25,7 +27,7 @@ class ProductDeliveryFinder {
     /** Some items of a batch, as a bit for each, and how they left. */
     record DeliveredItems(BitSet items, ProductDelivery delivery) {}
 
-    private record Shipment(BitSet items, String party, String order, String despatch, long shippedAt) {}
+    private record Shipment(BitSet items, PartyId party, String order, String despatch, long shippedAt) {}
 
     private final UnitOfWork unitOfWork;
     private final OrganisationDirectory organisationDirectory;
@@ -54,14 +56,14 @@ class ProductDeliveryFinder {
     }
 
     /** Those of these items that are with a customer, by their last shipment. Call it outside transactions. */
-    List<DeliveredItems> find(String ref, BitSet items) {
-        List<String> ownParties =
+    List<DeliveredItems> find(BatchRef ref, BitSet items) {
+        List<PartyId> ownParties =
                 organisationDirectory.partyIds(unitOfWork.user().organisation());
         BitSet open = (BitSet) items.clone();
         List<Shipment> supplies = unitOfWork.readOnly(() -> supplies(ref, open));
         List<Shipment> shipments =
                 open.isEmpty() ? List.of() : unitOfWork.readOnly(() -> shipments(ref, open, ownParties));
-        Map<String, String> names = new HashMap<>();
+        Map<PartyId, String> names = new HashMap<>();
         return Stream.concat(supplies.stream(), shipments.stream())
                 .map(one -> new DeliveredItems(
                         one.items(),
@@ -78,7 +80,7 @@ class ProductDeliveryFinder {
     }
 
     /** A supply names the sender's own party at its customer. */
-    private String brandOf(String ownParty) {
+    private String brandOf(PartyId ownParty) {
         return organisationDirectory
                 .partyById(ownParty)
                 .flatMap(party -> organisationDirectory.find(party.tenant()))
@@ -87,7 +89,7 @@ class ProductDeliveryFinder {
     }
 
     /** Goods that another brand got under their own codes, which the chain has as a sale. They are taken out of the open items. */
-    private List<Shipment> supplies(String ref, BitSet open) {
+    private List<Shipment> supplies(BatchRef ref, BitSet open) {
         List<Shipment> found = new ArrayList<>();
         for (SupplyShipmentRepository.SupplyLine line :
                 supplyShipmentRepository.ofBatch(ref).reversed()) {
@@ -107,8 +109,8 @@ class ProductDeliveryFinder {
     }
 
     /** A supplier that got its own parts back is no customer. */
-    private List<Shipment> shipments(String ref, BitSet open, List<String> ownParties) {
-        String supplier = partMakerQueries.drawerOf(ref).orElse("");
+    private List<Shipment> shipments(BatchRef ref, BitSet open, List<PartyId> ownParties) {
+        PartyId supplier = partMakerQueries.drawerOf(ref).orElse(PartyId.NONE);
         Map<String, Optional<DespatchAdvice>> papers = new HashMap<>();
         List<Shipment> found = new ArrayList<>();
         for (MovementStepQueries.Departure step : movementStepQueries.departures(ref, open, ownParties)) {

@@ -3,6 +3,7 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -38,7 +39,7 @@ public class ProductNameService {
     }
 
     /** The name of a batch's product; empty when this organisation may not see any of its items. */
-    public Optional<String> find(String ref) {
+    public Optional<String> find(BatchRef ref) {
         OrganisationId self = user.required().organisation();
         boolean told = databases.inTransaction(self, () -> itemRunRepository.knowsItemsOf(ref));
         return told

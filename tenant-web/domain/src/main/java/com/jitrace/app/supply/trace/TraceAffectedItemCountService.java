@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -54,7 +56,7 @@ public class TraceAffectedItemCountService {
             traceLotQueries.readOnly();
             BlockedPartFinder blocked = blockedPartsFactory.create(readModelQueries);
             Map<Integer, Warning> warnings = new HashMap<>();
-            Map<String, BitSet> used = usedByBatch(trace);
+            Map<BatchRef, BitSet> used = usedByBatch(trace);
             for (TraceNode node : trace.nodes()) {
                 if (node.content() instanceof TraceNode.Items stop) {
                     warnings.put(
@@ -70,8 +72,8 @@ public class TraceAffectedItemCountService {
     }
 
     /** One query for all stops of a batch. */
-    private Map<String, BitSet> usedByBatch(Trace trace) {
-        Map<String, IndexSpan> hulls = new HashMap<>();
+    private Map<BatchRef, BitSet> usedByBatch(Trace trace) {
+        Map<BatchRef, IndexSpan> hulls = new HashMap<>();
         for (TraceNode node : trace.nodes()) {
             if (node.content() instanceof TraceNode.Items stop) {
                 hulls.merge(
@@ -81,16 +83,16 @@ public class TraceAffectedItemCountService {
                                 Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
             }
         }
-        Map<String, BitSet> used = new HashMap<>();
+        Map<BatchRef, BitSet> used = new HashMap<>();
         hulls.forEach((ref, hull) -> used.put(ref, partQueries.used(ref, hull)));
         return used;
     }
 
     private Warning of(BlockedPartFinder blocked, TraceNode.Items stop, BitSet used) {
-        String ref = stop.items().ref();
+        BatchRef ref = stop.items().ref();
         IndexSpan span = stop.items().span();
-        String product =
-                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse("");
+        ProductId product =
+                readModelQueries.batch(ref).map(CertifiedBatch::productId).orElse(ProductId.NONE);
         List<ItemStateRun> runs = stop.count() == 1 || !blocked.mayConcern(product, ref)
                 ? List.of(new ItemStateRun(span.first(), span.last(), stop.state()))
                 : ItemStateRun.within(readModelQueries.runs(ref, span.first(), span.last()), span.first(), span.last());

@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.ItemNumberRange;
@@ -35,7 +36,7 @@ public record TraceNode(
             String product,
             ItemState state,
             ItemStateCounts standings,
-            String maker,
+            PartyId maker,
             String lot,
             int records)
             implements Content {

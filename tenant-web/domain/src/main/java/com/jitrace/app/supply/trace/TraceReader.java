@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
@@ -78,7 +79,7 @@ class TraceReader {
         AssemblyGraphSearch walk = AssemblyGraphSearch.from(origin.items(), neighbours, Trace.NODES_MAX);
         Map<ItemNumberRange, TraceStopReader.Told> told =
                 databases.inTransaction(self, () -> traceStopReader.read(stops(walk)));
-        Map<String, String> names = names(
+        Map<BatchRef, String> names = names(
                 told.keySet().stream().map(ItemNumberRange::ref).distinct().toList());
         return databases.inTransaction(self, () -> {
             List<TraceNode> nodes = new ArrayList<>();
@@ -113,9 +114,9 @@ class TraceReader {
     }
 
     /** Names of the batches' products. */
-    private Map<String, String> names(List<String> refs) {
-        Map<String, String> names = new HashMap<>();
-        for (String ref : refs) {
+    private Map<BatchRef, String> names(List<BatchRef> refs) {
+        Map<BatchRef, String> names = new HashMap<>();
+        for (BatchRef ref : refs) {
             codeLookup
                     .findBatch(ref)
                     .flatMap(item -> productCatalogue.find(item.brand(), item.productId()))
@@ -125,7 +126,7 @@ class TraceReader {
         return names;
     }
 
-    private TraceNode.Content items(ItemNumberRange items, TraceStopReader.Told told, Map<String, String> names) {
+    private TraceNode.Content items(ItemNumberRange items, TraceStopReader.Told told, Map<BatchRef, String> names) {
         String lot = told.state().lot();
         return new TraceNode.Items(
                 items,

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -94,7 +95,7 @@ class TraceStartResolver {
 
     private Optional<TraceOrigin> named(String text) {
         Matcher name = NAME.matcher(text);
-        return name.matches() ? item(name.group(1), Integer.parseInt(name.group(2))) : Optional.empty();
+        return name.matches() ? item(new BatchRef(name.group(1)), Integer.parseInt(name.group(2))) : Optional.empty();
     }
 
     /** Tried last, because a lot can be called "SEALS 7". */
@@ -112,7 +113,7 @@ class TraceStartResolver {
                 : Optional.of(new TraceOrigin(title, "", TraceOrigin.of(items).items()));
     }
 
-    private Optional<TraceOrigin> item(String ref, int index) {
+    private Optional<TraceOrigin> item(BatchRef ref, int index) {
         ItemState state = readModelQueries.state(ref, index);
         return state.status().isEmpty()
                 ? Optional.empty()
@@ -123,7 +124,9 @@ class TraceStartResolver {
         if (!BATCH.matcher(text).matches()) {
             return Optional.empty();
         }
-        return readModelQueries.batch(text).map(batch -> new TraceOrigin(text, "", List.of(whole(batch))));
+        return readModelQueries
+                .batch(new BatchRef(text))
+                .map(batch -> new TraceOrigin(text, "", List.of(whole(batch))));
     }
 
     private static ItemNumberRange whole(CertifiedBatch batch) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.supply.trace;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.part.PartRepository;
 import com.jitrace.app.supply.part.StoredPartRecord;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -30,7 +32,7 @@ class TraceStopReader {
     private static final int GAP_ITEMS_MAX = 4;
 
     /** What this organisation knows of one stop: its state, its maker ("" = unknown), the number of records about it, and their lot. */
-    record Told(ItemState state, String maker, int records, String lot) {}
+    record Told(ItemState state, PartyId maker, int records, String lot) {}
 
     private final ReadModelQueries readModelQueries;
     private final PartRepository partRepository;
@@ -43,7 +45,7 @@ class TraceStopReader {
 
     /** Returns the visible stops; those that this organisation may not see are left out. */
     Map<ItemNumberRange, Told> read(Collection<ItemNumberRange> stops) {
-        Map<String, SortedSet<Integer>> firsts = new TreeMap<>();
+        Map<BatchRef, SortedSet<Integer>> firsts = new TreeMap<>();
         stops.forEach(stop ->
                 firsts.computeIfAbsent(stop.ref(), ref -> new TreeSet<>()).add(stop.first()));
         Map<String, Told> byPlace = new HashMap<>();
@@ -58,7 +60,7 @@ class TraceStopReader {
         return told;
     }
 
-    private static String place(String ref, int index) {
+    private static String place(BatchRef ref, int index) {
         return ref + "/" + index;
     }
 
@@ -76,7 +78,7 @@ class TraceStopReader {
     }
 
     /** Returns the visible items by their {@link #place}. The indexes are in ascending order. */
-    private Map<String, Told> read(String ref, List<Integer> indexes) {
+    private Map<String, Told> read(BatchRef ref, List<Integer> indexes) {
         Map<String, Told> told = new HashMap<>();
         IndexSpan span = new IndexSpan(indexes.get(0), indexes.get(indexes.size() - 1));
         List<ItemStateRun> runs = readModelQueries.runs(ref, span.first(), span.last());
@@ -95,12 +97,12 @@ class TraceStopReader {
         return told;
     }
 
-    private static String maker(List<ItemJourneyStep> makings, int index) {
+    private static PartyId maker(List<ItemJourneyStep> makings, int index) {
         return makings.stream()
                 .filter(event -> event.first() <= index && index <= event.last())
                 .min(Comparator.comparingLong(ItemJourneyStep::leafIndex))
                 .map(ItemJourneyStep::author)
-                .orElse("");
+                .orElse(PartyId.NONE);
     }
 
     private static int count(List<StoredPartRecord> records, int index) {

@@ -3,6 +3,8 @@ package com.jitrace.app.supply.trace;
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -30,18 +32,18 @@ public class WhereUsedFinder {
 
     /** Sets of items by batch. */
     static final class Items {
-        private final Map<String, BitSet> byRef = new TreeMap<>();
+        private final Map<BatchRef, BitSet> byRef = new TreeMap<>();
 
-        void add(String ref, int first, int last) {
+        void add(BatchRef ref, int first, int last) {
             of(ref).set(first, last + 1);
         }
 
         /** Adds those of first…last that are among the bits. */
-        void addAmong(String ref, BitSet bits, int first, int last) {
+        void addAmong(BatchRef ref, BitSet bits, int first, int last) {
             bits.get(first, last + 1).stream().forEach(offset -> of(ref).set(first + offset));
         }
 
-        private BitSet of(String ref) {
+        private BitSet of(BatchRef ref) {
             return byRef.computeIfAbsent(ref, r -> new BitSet());
         }
 
@@ -114,7 +116,7 @@ public class WhereUsedFinder {
             holders(self, origin.lot()).forEach(name -> {
                 int slash = name.indexOf('/');
                 int index = Integer.parseInt(name.substring(slash + 1));
-                next.add(name.substring(0, slash), index, index);
+                next.add(new BatchRef(name.substring(0, slash)), index, index);
             });
         }
         Items fresh = all.take(next);
@@ -132,7 +134,7 @@ public class WhereUsedFinder {
      *
      * @param byParty what each party holds, expects or has built in
      */
-    public record Spread(Map<String, List<ItemNumberRange>> byParty, boolean anySold) {}
+    public record Spread(Map<PartyId, List<ItemNumberRange>> byParty, boolean anySold) {}
 
     /** The origin's items, and those that now contain something of it. */
     public ItemSet affected(OrganisationId brand, TraceOrigin origin) {
@@ -150,8 +152,8 @@ public class WhereUsedFinder {
     /** For goods of this brand, whose database has every step of them. */
     public Spread spread(OrganisationId brand, TraceOrigin origin) {
         Items all = withContainers(brand, origin);
-        Map<String, Items> byParty = new TreeMap<>();
-        Function<String, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
+        Map<PartyId, Items> byParty = new TreeMap<>();
+        Function<PartyId, Items> itemsOf = party -> byParty.computeIfAbsent(party, first -> new Items());
         Items sold = new Items();
         all.byRef.forEach((ref, bits) -> databases.inTransaction(brand, () -> {
             IndexSpan span = new IndexSpan(bits.nextSetBit(0), bits.length() - 1);
@@ -210,7 +212,7 @@ public class WhereUsedFinder {
         return databases.inTransaction(self, () -> {
             Map<String, Long> byStatus = new TreeMap<>();
             Map<String, Long> held = new TreeMap<>();
-            Map<String, Long> byBatch = new TreeMap<>();
+            Map<BatchRef, Long> byBatch = new TreeMap<>();
             long[] onTheWay = {0};
             long[] told = {0};
             found.items().byRef.forEach((ref, bits) -> {
@@ -227,7 +229,7 @@ public class WhereUsedFinder {
                     if (!addressee.isEmpty()) {
                         onTheWay[0] += count;
                     } else if (status.equals(ItemState.RELEASED)) {
-                        held.merge(custodian, count, Long::sum);
+                        held.merge(custodian.value(), count, Long::sum);
                     }
                 });
             });

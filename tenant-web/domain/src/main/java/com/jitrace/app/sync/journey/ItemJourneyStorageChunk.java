@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.journey;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -30,7 +31,7 @@ record ItemJourneyStorageChunk(
     private static final int BYTES_PER_STEP = 2_500;
 
     /** If it has too many steps, all its items are apart. */
-    static ItemJourneyStorageChunk read(ItemEventRepository rows, String ref, int number) {
+    static ItemJourneyStorageChunk read(ItemEventRepository rows, BatchRef ref, int number) {
         IndexSpan items = new IndexSpan(number * ITEMS, (number + 1) * ITEMS - 1);
         List<ItemJourneyStep> shared = rows.longSteps(ref, items, SHARED_STEPS_MAX);
         List<IndexSpan> apart = rows.shortSteps(ref, items, SHORT_STEPS_MAX);

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.journey;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -41,7 +42,7 @@ public class JourneyCache {
         private long leaf;
     }
 
-    private record PageKey(Position brand, String ref, int number) {}
+    private record PageKey(Position brand, BatchRef ref, int number) {}
 
     private final Cache<OrganisationId, Position> positions = Caffeine.newBuilder()
             .maximumSize(BRANDS_MAX)
@@ -78,7 +79,7 @@ public class JourneyCache {
      */
     public ItemAtCursor of(OrganisationId brand, ItemReference item, long dueHeight) {
         Position position = positions.get(brand, unknown -> new Position());
-        PageKey key = new PageKey(position, item.batch(), item.index() / ItemJourneyStorageChunk.ITEMS);
+        PageKey key = new PageKey(position, new BatchRef(item.batch()), item.index() / ItemJourneyStorageChunk.ITEMS);
         ReadModelCursor cursor = cache.get(CURSOR, List.of(dueHeight), readModelCursorRepository::find);
         boolean current = cursor.height() >= dueHeight && cursor.height() == position.height;
         ItemJourneyStorageChunk page = current ? pages.getIfPresent(key) : null;
@@ -116,7 +117,7 @@ public class JourneyCache {
         }
     }
 
-    private ItemAtCursor read(String ref, int index) {
+    private ItemAtCursor read(BatchRef ref, int index) {
         ReadModelQueries.StateAtCursor current = readModelQueries.stateAtCursor(ref, index);
         return new ItemAtCursor(
                 current,

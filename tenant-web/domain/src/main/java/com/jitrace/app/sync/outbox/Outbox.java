@@ -2,6 +2,7 @@ package com.jitrace.app.sync.outbox;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -73,7 +74,7 @@ public class Outbox {
      */
     public long add(
             OrganisationId organisation,
-            String partyId,
+            PartyId partyId,
             String subject,
             SignedInUser by,
             List<? extends Statement> statements) {
@@ -81,7 +82,7 @@ public class Outbox {
     }
 
     /** What one party signs as one batch. */
-    public record Decision(String partyId, String subject, SignedInUser by, List<Statement> statements) {}
+    public record Decision(PartyId partyId, String subject, SignedInUser by, List<Statement> statements) {}
 
     /** The same for small decisions of one organisation's users, with one statement; returns their ids in their order. */
     public List<Long> addAll(List<Decision> decisions) {
@@ -94,11 +95,12 @@ public class Outbox {
     }
 
     /** The same for a frequent decision that holds before it is certified, so that nobody waits for its block. */
-    public long addUnhurried(String partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
+    public long addUnhurried(PartyId partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
         return store(by.organisation(), rowOf(partyId, subject, by, statements), WaitLimits.UNHURRIED);
     }
 
-    private OutboxMessage rowOf(String partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
+    private OutboxMessage rowOf(
+            PartyId partyId, String subject, SignedInUser by, List<? extends Statement> statements) {
         if (user.origin().isRefusedAtStandstill()) {
             chainAvailability.mustBeOpen();
         }
@@ -106,7 +108,7 @@ public class Outbox {
     }
 
     /** The same for statements of an item's owner, who has no account: the party only carries them. */
-    public long addForOwner(OrganisationId organisation, String partyId, List<Statement> statements) {
+    public long addForOwner(OrganisationId organisation, PartyId partyId, List<Statement> statements) {
         chainAvailability.mustBeOpen();
         return store(
                 organisation,
@@ -115,12 +117,12 @@ public class Outbox {
     }
 
     /** The same for a statement that follows from an earlier decision, such as one that a restore has lost; it waits for the chain. */
-    public long addAgain(OrganisationId organisation, String partyId, Statement statement) {
+    public long addAgain(OrganisationId organisation, PartyId partyId, Statement statement) {
         return addAgain(organisation, partyId, List.of(statement));
     }
 
     /** The same for several; the first gives the decision its subject. */
-    public long addAgain(OrganisationId organisation, String partyId, List<Statement> statements) {
+    public long addAgain(OrganisationId organisation, PartyId partyId, List<Statement> statements) {
         return store(
                 organisation,
                 new OutboxMessage(partyId, statements.getFirst().type(), statements, "", clock.millis()),
@@ -138,7 +140,7 @@ public class Outbox {
     }
 
     /** A decision whose statements are certified, with what a correction must name. */
-    public record Certified(String batchId, int firstEntry, String partyId, List<Statement> statements) {
+    public record Certified(String batchId, int firstEntry, PartyId partyId, List<Statement> statements) {
         /** The name of one of its statements on the chain, where other decisions may share the batch. */
         public ChainEntryReference entry(int statement) {
             return new ChainEntryReference(batchId, firstEntry + statement);
@@ -168,7 +170,7 @@ public class Outbox {
     }
 
     /** Statements that a party decided and that are not certified yet. */
-    public record OnTheWay(String partyId, List<Statement> statements) {}
+    public record OnTheWay(PartyId partyId, List<Statement> statements) {}
 
     /**
      * Returns all decisions that are not certified yet, oldest first. Sales, which can be many, are left out unless they may concern one of these
@@ -188,7 +190,7 @@ public class Outbox {
     }
 
     /** The statements of all of a party's decisions that are not certified yet, oldest first. Sales can be many. */
-    public List<Statement> openOf(String partyId, boolean withSales) {
+    public List<Statement> openOf(PartyId partyId, boolean withSales) {
         return outboxRepository.ofParty(partyId, withSales).stream()
                 .flatMap(row -> parsed.get(row).statements().stream())
                 .toList();

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.Texts;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
@@ -55,8 +56,8 @@ public class OutboxMessage {
     @SuppressWarnings("NullAway.Init")
     protected OutboxMessage() {}
 
-    OutboxMessage(String partyId, String subject, List<Statement> statements, String createdBy, long now) {
-        this.partyId = partyId;
+    OutboxMessage(PartyId partyId, String subject, List<Statement> statements, String createdBy, long now) {
+        this.partyId = partyId.value();
         this.subject = subject;
         this.statements = StatementCodec.write(statements);
         this.state = State.WAITING;
@@ -111,8 +112,8 @@ public class OutboxMessage {
     }
 
     /** The party that signs. */
-    public String partyId() {
-        return partyId;
+    public PartyId partyId() {
+        return new PartyId(partyId);
     }
 
     /** The kind of decision: "issue", "ship", … */

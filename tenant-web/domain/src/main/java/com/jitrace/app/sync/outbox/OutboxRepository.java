@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.background.WorkLease;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -56,7 +57,7 @@ public class OutboxRepository {
      */
     record Head(
             long id,
-            String partyId,
+            PartyId partyId,
             String batchId,
             boolean submitted,
             long notAfter,
@@ -70,7 +71,7 @@ public class OutboxRepository {
     /** @param characters of its statements as they are stored */
     record Decision(
             long id,
-            String partyId,
+            PartyId partyId,
             List<Statement> statements,
             int characters,
             boolean onlySells,
@@ -89,7 +90,7 @@ public class OutboxRepository {
     }
 
     /** A decision as it is stored. */
-    record Unparsed(String partyId, String statements) {
+    record Unparsed(PartyId partyId, String statements) {
         Outbox.OnTheWay parse() {
             return new Outbox.OnTheWay(partyId, StatementCodec.read(statements));
         }
@@ -131,7 +132,7 @@ public class OutboxRepository {
                 .list(session, Unparsed.class);
     }
 
-    List<Unparsed> ofParty(String partyId, boolean withSales) {
+    List<Unparsed> ofParty(PartyId partyId, boolean withSales) {
         return Sql.of(
                         "SELECT party_id, statements FROM outbox FORCE INDEX (outbox_open_item) WHERE ? AND " + IS_OPEN
                                 + " AND party_id = ? ORDER BY id",
@@ -172,7 +173,7 @@ public class OutboxRepository {
                     String text = row.getString("statements");
                     return new Decision(
                             row.getLong("id"),
-                            row.getString("party_id"),
+                            new PartyId(row.getString("party_id")),
                             StatementCodec.read(text),
                             text.length(),
                             row.getBoolean("only_sells"),
@@ -425,7 +426,7 @@ public class OutboxRepository {
                         session,
                         row -> new PendingCountersignatureService.HeldDecision(
                                 row.getLong("id"),
-                                row.getString("party_id"),
+                                new PartyId(row.getString("party_id")),
                                 row.getString("subject"),
                                 StatementCodec.read(row.getString("statements")),
                                 row.getString("created_by"),

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.Statement;
 import com.jitrace.chain.gateway.CertifiedBlock;
@@ -15,7 +16,7 @@ public class OutboxRestoreRepository {
     /** A batch with the height and the time of its block. */
     public record Certified(CertifiedBlock.Batch batch, long height, long time) {}
 
-    public record OpenDecision(long id, String partyId, String statements) {}
+    public record OpenDecision(long id, PartyId partyId, String statements) {}
 
     private final Session session;
     private final OutboxRepository outboxRepository;
@@ -46,7 +47,7 @@ public class OutboxRestoreRepository {
         for (OpenDecision decision : open) {
             List<Statement> statements = StatementCodec.read(decision.statements());
             int end = next + statements.size();
-            if (decision.partyId().equals(batch.author())
+            if (decision.partyId().value().equals(batch.author())
                     && end <= batch.statements().size()
                     && batch.statements().subList(next, end).equals(statements)) {
                 makeFinal(decision.id(), certified, next);
@@ -61,7 +62,11 @@ public class OutboxRestoreRepository {
     /** Stores a final decision for one statement of the batch, and returns its id. */
     public long add(Certified certified, Statement statement) {
         long id = new OutboxMessage(
-                        certified.batch().author(), statement.type(), List.of(statement), "", certified.time())
+                        new PartyId(certified.batch().author()),
+                        statement.type(),
+                        List.of(statement),
+                        "",
+                        certified.time())
                 .insert(outboxRepository);
         makeFinal(id, certified, certified.batch().statements().indexOf(statement));
         return id;

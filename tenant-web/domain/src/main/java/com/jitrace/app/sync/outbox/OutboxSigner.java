@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.key.PartyKey;
@@ -112,7 +113,7 @@ class OutboxSigner {
     }
 
     private void sign(OrganisationId organisation, List<List<OutboxRepository.Decision>> groups) {
-        Map<String, BatchSigner> signers = new HashMap<>();
+        Map<PartyId, BatchSigner> signers = new HashMap<>();
         long notAfter = Math.max(clock.millis(), chain.head().time()) + VALID_MILLIS;
         for (List<OutboxRepository.Decision> group : groups) {
             SignedBatch batch = signers.computeIfAbsent(
@@ -127,11 +128,11 @@ class OutboxSigner {
         }
     }
 
-    private BatchSigner signer(OrganisationId organisation, String party) {
+    private BatchSigner signer(OrganisationId organisation, PartyId party) {
         PartyKey key = organisationKeyRepository.findPartyKey(party).orElseThrow();
         return new BatchSigner(
                 chain.genesis().chainId(),
-                key.partyId(),
+                key.partyId().value(),
                 key.keyId(),
                 SecretKey.ofSeed(keyring.seed(organisation, key)));
     }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -24,7 +25,7 @@ public class PendingCountersignatureService {
     static final List<String> KEY_CHANGES = List.of(OwnKeyChangeStatement.TYPE, OwnKeyChangeStatement.LOST_TYPE);
 
     public record HeldDecision(
-            long id, String partyId, String subject, List<Statement> statements, String createdBy, long createdAt) {}
+            long id, PartyId partyId, String subject, List<Statement> statements, String createdBy, long createdAt) {}
 
     private final Databases databases;
     private final Outbox outbox;
@@ -65,7 +66,8 @@ public class PendingCountersignatureService {
 
     private static boolean lacksCountersignature(OutboxRepository.Decision decision) {
         return decision.statements().stream()
-                        .anyMatch(one -> CountersignStatement.neededFrom(decision.partyId(), one)
+                        .anyMatch(one -> CountersignStatement.neededFrom(
+                                        decision.partyId().value(), one)
                                 .isPresent())
                 && !(decision.statements().getLast() instanceof CountersignStatement);
     }
@@ -112,9 +114,9 @@ public class PendingCountersignatureService {
             return Optional.empty();
         }
         dropKeyChanges();
-        long id = outbox.add(by.organisation(), change.brand(), change.type(), by, List.of(change));
+        long id = outbox.add(by.organisation(), new PartyId(change.brand()), change.type(), by, List.of(change));
         holdWhereNeeded(List.of(new OutboxRepository.Decision(
-                id, change.brand(), List.of(change), 0, false, change.type(), by.accountId())));
+                id, new PartyId(change.brand()), List.of(change), 0, false, change.type(), by.accountId())));
         return Optional.of(id);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.outbox;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -104,7 +105,7 @@ final class SignedBatchReader {
         return parcels;
     }
 
-    private Parcel parcel(String party, SignedBatch batch) {
+    private Parcel parcel(PartyId party, SignedBatch batch) {
         List<Statement> statements = batch.entries().stream()
                 .map(entry -> LogEntry.parse(entry).statement())
                 .toList();

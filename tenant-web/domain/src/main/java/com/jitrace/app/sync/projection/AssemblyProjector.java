@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -43,18 +45,18 @@ final class AssemblyProjector {
 
     void write(AssemblyStatement building) {
         StatementProjector.Step step = StatementProjector.Step.of(building.type(), building.details());
-        String author = journal.line().author();
-        String ref = building.item().batch();
+        PartyId author = journal.line().author();
+        BatchRef ref = new BatchRef(building.item().batch());
         int index = building.item().index();
         boolean told = sees(ref, readModelQueries.state(ref, index));
         journal.items(step, "", ref, List.of(new IndexSpan(index, index)), UnaryOperator.identity());
         boolean in = building instanceof AssembleStatement;
         UnaryOperator<ItemState> after = state -> in
                 ? state.withStatus(ItemState.CONSUMED)
-                        .withCustody(new ItemState.Custody("", "", state.place()))
+                        .withCustody(new ItemState.Custody(PartyId.NONE, PartyId.NONE, state.place()))
                         .withUnit("")
                 : state.withStatus(ItemState.RELEASED)
-                        .withCustody(new ItemState.Custody(author, "", state.place()))
+                        .withCustody(new ItemState.Custody(author, PartyId.NONE, state.place()))
                         .withPlace(step.region())
                         .withUnit("");
         InstalledPartRange.Deed deed = new InstalledPartRange.Deed(
@@ -62,35 +64,36 @@ final class AssemblyProjector {
         for (BatchItems items : building.parts().items()) {
             List<IndexSpan> spans = ItemStateRun.spansOf(items);
             for (IndexSpan all : spans) {
-                for (IndexSpan parts : told ? List.of(all) : seen(items.batch(), all)) {
+                for (IndexSpan parts : told ? List.of(all) : seen(new BatchRef(items.batch()), all)) {
                     if (in) {
-                        projectionRepository.insert(InstalledPartRange.in(items.batch(), parts, ref, index, deed));
+                        projectionRepository.insert(
+                                InstalledPartRange.in(new BatchRef(items.batch()), parts, ref, index, deed));
                     } else {
-                        takeOut(items.batch(), parts, building, deed);
+                        takeOut(new BatchRef(items.batch()), parts, building, deed);
                     }
                 }
             }
-            journal.items(step, "", items.batch(), spans, after);
+            journal.items(step, "", new BatchRef(items.batch()), spans, after);
         }
         UncodedStockProjector stock = new UncodedStockProjector(projectionRepository, genealogy, slice, journal);
         String name = building.item().toString();
         for (AssemblyStatement.Quantity some : building.parts().stock()) {
             CountedPartsMovement.Flow flow = in
-                    ? new CountedPartsMovement.Flow(author, name, some.qty())
-                    : new CountedPartsMovement.Flow(name, author, some.qty());
+                    ? new CountedPartsMovement.Flow(author.value(), name, some.qty())
+                    : new CountedPartsMovement.Flow(name, author.value(), some.qty());
             stock.write(some.lot(), step, flow, told);
         }
         projectionRepository.flush();
     }
 
-    private boolean sees(String ref, ItemState state) {
+    private boolean sees(BatchRef ref, ItemState state) {
         return slice.own().contains(journal.line().author())
                 || readModelQueries.batch(ref).isPresent()
                 || slice.holds(state);
     }
 
     /** The parts that this organisation may see although it may not see the item; neighbours in one span. */
-    private List<IndexSpan> seen(String ref, IndexSpan parts) {
+    private List<IndexSpan> seen(BatchRef ref, IndexSpan parts) {
         List<IndexSpan> left = List.of(parts);
         for (ItemStateRun run : ItemStateRun.within(
                 readModelQueries.runs(ref, parts.first(), parts.last()), parts.first(), parts.last())) {
@@ -103,8 +106,8 @@ final class AssemblyProjector {
         return left;
     }
 
-    private void takeOut(String ref, IndexSpan parts, AssemblyStatement building, InstalledPartRange.Deed deed) {
-        String parentRef = building.item().batch();
+    private void takeOut(BatchRef ref, IndexSpan parts, AssemblyStatement building, InstalledPartRange.Deed deed) {
+        BatchRef parentRef = new BatchRef(building.item().batch());
         int parentIndex = building.item().index();
         List<IndexSpan> untold = List.of(parts);
         for (InstalledPartRange use : genealogy.inside(ref, parts, parentRef, parentIndex)) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemEventRepository;
@@ -38,7 +39,7 @@ final class BlockChanges {
     private final SaleTimes saleTimes;
     private final NotesForLaterEntries notes = new NotesForLaterEntries();
     private final List<ItemJourneyStep> steps = new ArrayList<>();
-    private final Map<String, Boolean> ownBatches = new HashMap<>();
+    private final Map<BatchRef, Boolean> ownBatches = new HashMap<>();
     private final Map<String, Optional<CertifiedRecall>> unitRecalls = new HashMap<>();
     private Optional<Boolean> anyUnitRecalled = Optional.empty();
     private final Set<String> unknownUnits = new HashSet<>();
@@ -103,7 +104,8 @@ final class BlockChanges {
     /** Looks up together the items that the block names. A batch that is not found may still be issued in the block. */
     void preload(List<BatchItems> items) {
         runs.preload(items);
-        Set<String> refs = items.stream().map(BatchItems::batch).collect(Collectors.toSet());
+        Set<BatchRef> refs =
+                items.stream().map(BatchItems::batch).map(BatchRef::new).collect(Collectors.toSet());
         if (refs.size() > 1) {
             batchLotAndProductQueries.productsByRef(refs).keySet().forEach(ref -> ownBatches.put(ref, true));
         }
@@ -123,7 +125,7 @@ final class BlockChanges {
     }
 
     /** Whether this organisation issued the batch. */
-    boolean isOwn(String ref) {
+    boolean isOwn(BatchRef ref) {
         return ownBatches.computeIfAbsent(
                 ref, unknown -> readModelQueries.batch(ref).isPresent());
     }

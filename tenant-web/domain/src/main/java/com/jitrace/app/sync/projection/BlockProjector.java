@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLicence;
@@ -150,7 +153,10 @@ final class BlockProjector {
         ShippedUnitSnapshot list = block.packingLists().get(line.leaf());
         if (list != null && line.statement() instanceof ShipStatement ship) {
             new ShippedUnitSnapshotProjector(rows)
-                    .write(projectionRepository, list, ship.from().orElse(line.author()));
+                    .write(
+                            projectionRepository,
+                            list,
+                            ship.from().map(PartyId::new).orElse(line.author()));
         }
         StatementProjector journal = new StatementProjector(projectionRepository, unitRepository, rows, slice, line);
         write(line.statement(), journal);
@@ -176,17 +182,17 @@ final class BlockProjector {
     }
 
     private void writeGoverned(GovernanceStatement governed, StatementProjector journal) {
-        String author = journal.line().author();
+        PartyId author = journal.line().author();
         switch (governed) {
             case NewPartyStatement party -> {
                 journal.seen().about(party.party());
                 if (readModelQueries.party(party.party()).isEmpty()) {
-                    writeParty(party.party(), party.kind(), party.name(), author);
+                    writeParty(new PartyId(party.party()), party.kind(), party.name(), author);
                 }
             }
             case CodeLicenceStatement licence -> {
                 journal.seen().about(licence.licence());
-                journal.seen().addressedTo(licence.brand());
+                journal.seen().addressedTo(new PartyId(licence.brand()));
                 writeLicence(licence, author);
             }
             case PartyChangeStatement change -> readFromTheChainOnly();
@@ -211,25 +217,25 @@ final class BlockProjector {
             }
             case AuthoriseStatement authorise -> {
                 seen.about(authorise.auth());
-                seen.addressedTo(authorise.to());
+                seen.addressedTo(new PartyId(authorise.to()));
                 writeAuthorisation(authorise, line.author());
             }
             case RevokeAuthorisationStatement revoke -> writeRevocation(revoke, seen);
             case IssueCodesStatement issue -> {
                 seen.about(issue.batch());
-                seen.addressedTo(issue.brand());
+                seen.addressedTo(new PartyId(issue.brand()));
                 writeIssue(issue, line.leaf());
             }
             case AdmitStatement admit -> {
                 seen.about(admit.party());
-                writeParty(admit.party(), "partner", Optional.empty(), line.author());
+                writeParty(new PartyId(admit.party()), "partner", Optional.empty(), line.author());
             }
             case DocumentCommitmentStatement note -> readFromTheChainOnly();
             case KeyVetoStatement veto -> readFromTheChainOnly();
             case CountersignStatement countersign -> readFromTheChainOnly();
             case OwnKeyChangeStatement change -> {
                 seen.about(change.brand());
-                if (slice.own().contains(change.brand())) {
+                if (slice.own().contains(new PartyId(change.brand()))) {
                     seen.concerned();
                     ownKeyChainStateRepository.apply(change, block.time());
                 }
@@ -275,33 +281,33 @@ final class BlockProjector {
 
     private void writeLot(LotStatement lot, EntryPosition line) {
         if (slice.own().contains(line.author())) {
-            projectionRepository.insert(
-                    new CertifiedLot(lot.lot(), lot.product(), lot.lotCommit().orElse(""), line.leaf()));
+            projectionRepository.insert(new CertifiedLot(
+                    lot.lot(), new ProductId(lot.product()), lot.lotCommit().orElse(""), line.leaf()));
         }
     }
 
-    private void writeParty(String party, String kind, Optional<String> name, String author) {
-        boolean mine = slice.own().contains(party) || slice.partners().contains(party);
+    private void writeParty(PartyId party, String kind, Optional<String> name, PartyId author) {
+        boolean mine = slice.own().contains(party) || slice.partners().contains(party.value());
         if (mine || slice.own().contains(author)) {
             projectionRepository.insert(new CertifiedParty(party, kind, name.orElse(null), block.height()));
         }
     }
 
-    private void writeLicence(CodeLicenceStatement licence, String author) {
-        if (!slice.own().contains(licence.brand()) && !slice.own().contains(author)) {
+    private void writeLicence(CodeLicenceStatement licence, PartyId author) {
+        if (!slice.own().contains(new PartyId(licence.brand())) && !slice.own().contains(author)) {
             return;
         }
         CertifiedLicence known =
                 projectionRepository.findLicence(licence.licence()).orElse(null);
         if (known == null) {
-            projectionRepository.insert(
-                    new CertifiedLicence(licence.licence(), licence.brand(), licence.granted(), licence.until()));
+            projectionRepository.insert(new CertifiedLicence(
+                    licence.licence(), new PartyId(licence.brand()), licence.granted(), licence.until()));
         } else {
             known.regrant(licence.granted(), licence.until());
         }
     }
 
-    private void writeProduct(ProductStatement product, String author, long leaf) {
+    private void writeProduct(ProductStatement product, PartyId author, long leaf) {
         if (!slice.own().contains(author)) {
             return;
         }
@@ -314,13 +320,14 @@ final class BlockProjector {
         }
     }
 
-    private void writeAuthorisation(AuthoriseStatement given, String author) {
-        boolean passedOn = slice.partners().contains(author) && slice.partners().contains(given.to());
-        if (slice.own().contains(author) || slice.own().contains(given.to()) || passedOn) {
+    private void writeAuthorisation(AuthoriseStatement given, PartyId author) {
+        boolean passedOn =
+                slice.partners().contains(author.value()) && slice.partners().contains(given.to());
+        if (slice.own().contains(author) || slice.own().contains(new PartyId(given.to())) || passedOn) {
             projectionRepository.insert(new CertifiedAuthorisation(
                             given.auth(),
                             author,
-                            given.to(),
+                            new PartyId(given.to()),
                             given.acts().stream().map(AuthorisableAct::written).toList(),
                             given.products(),
                             given.regions(),
@@ -336,11 +343,11 @@ final class BlockProjector {
         if (licence != null) {
             licence.use(issue.count());
         }
-        if (slice.own().contains(issue.brand())) {
+        if (slice.own().contains(new PartyId(issue.brand()))) {
             projectionRepository.insert(new CertifiedBatch(
-                    issue.batch(),
-                    issue.brand(),
-                    issue.product(),
+                    new BatchRef(issue.batch()),
+                    new PartyId(issue.brand()),
+                    new ProductId(issue.product()),
                     issue.licence(),
                     issue.count(),
                     block.height(),
@@ -348,12 +355,12 @@ final class BlockProjector {
                     leaf));
             rows.runs()
                     .change(
-                            issue.batch(),
+                            new BatchRef(issue.batch()),
                             new IndexSpan(0, issue.count() - 1),
                             state -> state.withStatus(ItemState.ISSUED));
             rows.sums()
                     .changed(
-                            issue.batch(),
+                            new BatchRef(issue.batch()),
                             new ItemStateRun(0, issue.count() - 1, ItemState.UNTOLD),
                             ItemState.UNTOLD.withStatus(ItemState.ISSUED),
                             0);

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
@@ -82,7 +83,7 @@ class BlockRoutingService {
         ControlProjectionCursor cursor = codeBatchIssuerRepository.lockCursor();
         long from = announced.orElse(cursor.routedHeight());
         boolean routedElsewhere = from < cursor.routedHeight();
-        Set<String> receivers = new HashSet<>();
+        Set<PartyId> receivers = new HashSet<>();
         BlocksPerTransactionLimit limit = new BlocksPerTransactionLimit();
         while (cursor.routedHeight() < head && !limit.isReached()) {
             BlockEntrySlice block = parsedBlockCache.at(cursor.routedHeight() + 1);

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.FlowAccount;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.OpenedItem;
@@ -10,13 +11,13 @@ import com.jitrace.app.sync.readmodel.OpenedItem;
  * @param party that holds or expects it, or has sold it; {@link FlowAccount#MADE} before its release
  * @param region of the sale, or ""
  */
-record BookPosition(String party, boolean sold, String region) {
+record BookPosition(PartyId party, boolean sold, String region) {
     /** For items that are built in, destroyed, or unknown to this organisation. */
-    static final BookPosition OUTSIDE = new BookPosition("", false, "");
+    static final BookPosition OUTSIDE = new BookPosition(PartyId.NONE, false, "");
 
     static BookPosition of(ItemState state) {
         return switch (state.status()) {
-            case ItemState.ISSUED -> new BookPosition(FlowAccount.MADE, false, "");
+            case ItemState.ISSUED -> new BookPosition(new PartyId(FlowAccount.MADE), false, "");
             case ItemState.RELEASED -> new BookPosition(state.custody().holder(), false, "");
             case ItemState.SOLD -> new BookPosition(state.custodian(), true, state.region());
             default -> OUTSIDE;

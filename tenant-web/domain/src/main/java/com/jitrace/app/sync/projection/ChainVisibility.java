@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.Set;
 
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param brands parties of the brands for which it acts (its own party, when it is a brand)
  * @param partners parties that it admitted as partners
  */
-record ChainVisibility(Set<String> own, Set<String> brands, Set<String> partners) {
+record ChainVisibility(Set<PartyId> own, Set<PartyId> brands, Set<String> partners) {
     ChainVisibility {
         own = Set.copyOf(own);
         brands = Set.copyOf(brands);

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -18,14 +19,14 @@ public class CodeBatchIssuer {
     @SuppressWarnings("NullAway.Init")
     protected CodeBatchIssuer() {}
 
-    CodeBatchIssuer(String ref, OrganisationId organisation, long height) {
-        this.ref = ref;
+    CodeBatchIssuer(BatchRef ref, OrganisationId organisation, long height) {
+        this.ref = ref.value();
         this.organisationId = organisation.value();
         this.height = height;
     }
 
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     public OrganisationId organisation() {

@@ -2,10 +2,12 @@ package com.jitrace.app.sync.projection;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.persistence.RowLocks;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.routing.BlockEntrySlice;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.IssueCodesStatement;
@@ -24,7 +26,7 @@ public class CodeBatchIssuerRepository {
     private final Session session;
 
     /** Only found owners are cached: they never change, while an unknown reference may be issued in the next block. */
-    private final Cache<String, OrganisationId> known =
+    private final Cache<BatchRef, OrganisationId> known =
             Caffeine.newBuilder().maximumSize(KNOWN_MAX).build();
 
     @Inject
@@ -34,10 +36,11 @@ public class CodeBatchIssuerRepository {
     }
 
     /** The organisation that issued the batch; empty when the chain has no such batch, or its issuer is no organisation of this platform. */
-    public Optional<OrganisationId> owner(String ref) {
+    public Optional<OrganisationId> owner(BatchRef ref) {
         Optional<OrganisationId> before = Optional.ofNullable(known.getIfPresent(ref));
-        Optional<OrganisationId> owner = before.or(() -> databases.readOnlyControl(() ->
-                Optional.ofNullable(session.find(CodeBatchIssuer.class, ref)).map(CodeBatchIssuer::organisation)));
+        Optional<OrganisationId> owner = before.or(() ->
+                databases.readOnlyControl(() -> Optional.ofNullable(session.find(CodeBatchIssuer.class, Sql.ascii(ref)))
+                        .map(CodeBatchIssuer::organisation)));
         owner.ifPresent(organisation -> known.put(ref, organisation));
         return owner;
     }
@@ -52,7 +55,8 @@ public class CodeBatchIssuerRepository {
             if (line.statement() instanceof IssueCodesStatement issue) {
                 Party brand = session.find(Party.class, issue.brand());
                 if (brand != null) {
-                    session.persist(new CodeBatchIssuer(issue.batch(), brand.organisation(), block.height()));
+                    session.persist(
+                            new CodeBatchIssuer(new BatchRef(issue.batch()), brand.organisation(), block.height()));
                 }
             }
         }

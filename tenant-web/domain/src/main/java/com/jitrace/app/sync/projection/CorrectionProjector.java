@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -27,7 +28,7 @@ final class CorrectionProjector {
         this.journal = journal;
     }
 
-    void items(CorrectStatement correct, StatementProjector.Step step, String ref, IndexSpan span) {
+    void items(CorrectStatement correct, StatementProjector.Step step, BatchRef ref, IndexSpan span) {
         List<ItemJourneyStep> corrected = readModelQueries
                 .stepsOf(correct.entry().toString())
                 .stream()
@@ -64,7 +65,11 @@ final class CorrectionProjector {
 
     /** Restores only status and custody of the items in a unit: the corrected entry moved the unit and did not name its items. */
     private void restore(
-            StatementProjector.Step step, PackedUnit unit, String ref, ItemStateRun run, List<ItemJourneyStep> steps) {
+            StatementProjector.Step step,
+            PackedUnit unit,
+            BatchRef ref,
+            ItemStateRun run,
+            List<ItemJourneyStep> steps) {
         List<IndexSpan> rest = new ArrayList<>(List.of(run.span()));
         for (ItemJourneyStep event : steps) {
             Optional<IndexSpan> both = event.ref().equals(ref)

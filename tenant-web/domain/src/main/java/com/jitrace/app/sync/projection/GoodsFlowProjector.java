@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.FlowAccount;
 import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.text.IndexSpan;
@@ -18,7 +21,7 @@ import java.util.stream.Collectors;
  * so a dealer keeps its openings when its stock is taken back, and a shipment that is recorded late brings them to the right dealer.
  */
 final class GoodsFlowProjector {
-    private record Flow(long quarterHour, String ref, String source, String target, String place) {}
+    private record Flow(long quarterHour, BatchRef ref, String source, String target, String place) {}
 
     /**
      * How a change is booked.
@@ -37,11 +40,11 @@ final class GoodsFlowProjector {
         this.openedItems = new OpenedItemBuffer(projectionRepository);
     }
 
-    int countOpened(String ref, IndexSpan span) {
+    int countOpened(BatchRef ref, IndexSpan span) {
         return openedItems.within(ref, span).size();
     }
 
-    void changed(String ref, IndexSpan span, BookPosition before, BookPosition after, Booking booking) {
+    void changed(BatchRef ref, IndexSpan span, BookPosition before, BookPosition after, Booking booking) {
         if (before.equals(after)) {
             return;
         }
@@ -57,20 +60,20 @@ final class GoodsFlowProjector {
     }
 
     /** Books items that went from one partner to another through the brand's hands as if they had gone directly. */
-    void bypass(String ref, IndexSpan span, String from, String brand, String to, Booking booking) {
+    void bypass(BatchRef ref, IndexSpan span, PartyId from, PartyId brand, String to, Booking booking) {
         long at = booking.at();
         int items = span.count();
         items -= (int) openedItems.within(ref, span).stream()
                 .filter(item -> item.openedAt() <= at)
                 .count();
         items *= booking.undoes() ? -1 : 1;
-        add(at, ref, from, brand, "", -items);
+        add(at, ref, from, brand.value(), "", -items);
         add(at, ref, brand, to, "", -items);
         add(at, ref, from, to, "", items);
     }
 
     /** False if the item was opened already, or is not in trade. */
-    boolean open(String ref, int index, BookPosition position, String place, long at) {
+    boolean open(BatchRef ref, int index, BookPosition position, String place, long at) {
         if (position.equals(BookPosition.OUTSIDE)
                 || openedItems.find(ref, index).isPresent()) {
             return false;
@@ -80,7 +83,7 @@ final class GoodsFlowProjector {
     }
 
     /** False if the item was not opened. What was recorded for it since then counts from now. */
-    boolean withdrawOpening(String ref, int index, BookPosition position, long at) {
+    boolean withdrawOpening(BatchRef ref, int index, BookPosition position, long at) {
         Optional<OpenedItem> opened = openedItems.find(ref, index);
         opened.ifPresent(item -> {
             bookOpening(item, -1);
@@ -90,22 +93,22 @@ final class GoodsFlowProjector {
         return opened.isPresent();
     }
 
-    Set<String> refs() {
+    Set<BatchRef> refs() {
         return flows.keySet().stream().map(Flow::ref).collect(Collectors.toSet());
     }
 
     /** @param products of the organisation's own batches; of other brands' goods it knows too little to book shipments */
-    void write(Map<String, String> products) {
+    void write(Map<BatchRef, ProductId> products) {
         List<List<?>> rows = new ArrayList<>();
         flows.forEach((flow, items) -> {
             if (items != 0 && (FlowAccount.OF_BUYERS.contains(flow.target()) || products.containsKey(flow.ref()))) {
                 rows.add(List.of(
                         flow.quarterHour(),
-                        flow.ref(),
+                        flow.ref().value(),
                         flow.source(),
                         flow.target(),
                         flow.place(),
-                        products.getOrDefault(flow.ref(), ""),
+                        products.getOrDefault(flow.ref(), ProductId.NONE).value(),
                         items));
             }
         });
@@ -113,7 +116,7 @@ final class GoodsFlowProjector {
         openedItems.write();
     }
 
-    private void keepOpening(String ref, int index, long at, String place, BookPosition position) {
+    private void keepOpening(BatchRef ref, int index, long at, String place, BookPosition position) {
         OpenedItem item = new OpenedItem(ref, index, at, place, position.party(), position.sold(), position.region());
         openedItems.put(item);
         bookOpening(item, 1);
@@ -124,7 +127,7 @@ final class GoodsFlowProjector {
         add(item.openedAt(), item.ref(), item.party(), account, item.place(), sign);
     }
 
-    private void book(String ref, BookPosition before, BookPosition after, Booking booking, int items) {
+    private void book(BatchRef ref, BookPosition before, BookPosition after, Booking booking, int items) {
         if (booking.undoes()) {
             move(ref, after, before, booking.at(), -items);
         } else {
@@ -132,7 +135,7 @@ final class GoodsFlowProjector {
         }
     }
 
-    private void move(String ref, BookPosition from, BookPosition to, long at, int items) {
+    private void move(BatchRef ref, BookPosition from, BookPosition to, long at, int items) {
         if (to.equals(BookPosition.OUTSIDE) || (from.sold() && to.sold())) {
             return;
         }
@@ -147,13 +150,13 @@ final class GoodsFlowProjector {
         }
         if (to.sold()) {
             // the brand has taken the goods back only to record their sale
-            add(at, ref, to.party(), from.party(), "", -items);
+            add(at, ref, to.party(), from.party().value(), "", -items);
         } else {
-            add(at, ref, from.party(), to.party(), "", items);
+            add(at, ref, from.party(), to.party().value(), "", items);
         }
     }
 
-    private void add(long at, String ref, String source, String target, String place, int items) {
-        flows.merge(new Flow(FlowAccount.quarterHour(at), ref, source, target, place), items, Integer::sum);
+    private void add(long at, BatchRef ref, PartyId source, String target, String place, int items) {
+        flows.merge(new Flow(FlowAccount.quarterHour(at), ref, source.value(), target, place), items, Integer::sum);
     }
 }

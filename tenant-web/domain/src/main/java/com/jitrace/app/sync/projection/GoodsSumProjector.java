@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -37,7 +39,7 @@ final class GoodsSumProjector {
     }
 
     /** @param opened how many of the items are opened */
-    void changed(String ref, ItemStateRun before, ItemState after, int opened) {
+    void changed(BatchRef ref, ItemStateRun before, ItemState after, int opened) {
         GoodsSumKey from = GoodsSumKey.of(ref, before.state());
         GoodsSumKey to = GoodsSumKey.of(ref, after);
         if (from.equals(to)) {
@@ -54,14 +56,14 @@ final class GoodsSumProjector {
     }
 
     /** @param items 1 for an item that was opened, -1 if that is taken back */
-    void opened(String ref, ItemState state, int items) {
+    void opened(BatchRef ref, ItemState state, int items) {
         flows.computeIfAbsent(GoodsSumKey.of(ref, state), group -> new Flow()).opened += items;
     }
 
     /** Call it after the session was flushed. */
     void write(long blockTime, GoodsFlowProjector book) {
         flows.keySet().removeIf(group -> group.status().isEmpty());
-        Map<String, String> products = batchLotAndProductQueries.productsByRef(
+        Map<BatchRef, ProductId> products = batchLotAndProductQueries.productsByRef(
                 Stream.concat(flows.keySet().stream().map(GoodsSumKey::ref), book.refs().stream())
                         .collect(Collectors.toSet()));
         writeHoldings(products, blockTime);
@@ -75,18 +77,18 @@ final class GoodsSumProjector {
         });
     }
 
-    private void writeHoldings(Map<String, String> products, long blockTime) {
+    private void writeHoldings(Map<BatchRef, ProductId> products, long blockTime) {
         List<List<?>> rows = new ArrayList<>();
 
         List<GoodsSumKey> emptied = new ArrayList<>();
         flows.forEach((group, flow) -> {
             rows.add(List.of(
-                    group.ref(),
-                    group.custodian(),
-                    group.addressee(),
+                    group.ref().value(),
+                    group.custodian().value(),
+                    group.addressee().value(),
                     group.place(),
                     group.status(),
-                    products.getOrDefault(group.ref(), ""),
+                    products.getOrDefault(group.ref(), ProductId.NONE).value(),
                     flow.joined - flow.left,
                     flow.opened,
                     flow.joined > 0 ? blockTime : 0));

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -34,9 +36,10 @@ final class MovementProjector {
     }
 
     void write(MovementStatement movement) {
-        String to = movement instanceof ShipStatement ship ? ship.to() : "";
+        PartyId to = movement instanceof ShipStatement ship ? new PartyId(ship.to()) : PartyId.NONE;
         journal.seen().addressedTo(to);
-        String from = movement instanceof ShipStatement ship ? ship.from().orElse("") : "";
+        PartyId from =
+                movement instanceof ShipStatement ship ? new PartyId(ship.from().orElse("")) : PartyId.NONE;
         StatementProjector.Step step =
                 new StatementProjector.Step(movement.type(), from, to, "", "", movement.details());
         if (movement.goods() instanceof EventGoods.OfUnit goods) {
@@ -53,9 +56,9 @@ final class MovementProjector {
         for (BatchItems items : ((EventGoods.Loose) movement.goods()).items()) {
             List<IndexSpan> spans = ItemStateRun.spansOf(items);
             if (movement instanceof CorrectStatement correct) {
-                spans.forEach(span -> corrections.items(correct, step, items.batch(), span));
+                spans.forEach(span -> corrections.items(correct, step, new BatchRef(items.batch()), span));
             } else {
-                journal.items(step, "", items.batch(), spans, state -> after(movement, step, state));
+                journal.items(step, "", new BatchRef(items.batch()), spans, state -> after(movement, step, state));
             }
             if (movement instanceof ObserveStatement observation) {
                 journal.book().observed(observation, items);
@@ -65,12 +68,14 @@ final class MovementProjector {
 
     private void move(MovementStatement movement, StatementProjector.Step step, PackedUnit unit) {
         journal.unit(step, unit);
-        String author = journal.line().author();
+        PartyId author = journal.line().author();
         if (movement instanceof ShipStatement ship) {
             unit.heldAs(new ItemState.Custody(
-                    unit.custody().custodian(), ship.to(), unit.custody().place()));
+                    unit.custody().custodian(),
+                    new PartyId(ship.to()),
+                    unit.custody().place()));
         } else if (movement instanceof ReceiveStatement) {
-            unit.heldAs(new ItemState.Custody(author, "", step.region()));
+            unit.heldAs(new ItemState.Custody(author, PartyId.NONE, step.region()));
         }
         for (ItemRun row : journal.contents(unit.id())) {
             journal.items(
@@ -89,7 +94,7 @@ final class MovementProjector {
 
     /** Of a sale that the brand records for it, a partner gets only the order and the receipt. Its read model has the sale in their place. */
     private Optional<ItemState> soldForUs(ItemState state) {
-        String holder = state.custody().holder();
+        PartyId holder = state.custody().holder();
         if (journal.isOwn(journal.line().author()) || !journal.isOwn(holder)) {
             return Optional.empty();
         } else if (StepOnBehalf.isReceiptBeforeSale(journal.line())) {
@@ -98,12 +103,12 @@ final class MovementProjector {
         return StepOnBehalf.begunBy(journal.line())
                 .flatMap(StepOnBehalf::sale)
                 .map(sale -> state.withCustodian(holder)
-                        .withAddressee("")
+                        .withAddressee(PartyId.NONE)
                         .soldIn(sale.details().place().map(EventPlace::region).orElse("")));
     }
 
     private ItemState asOnChain(MovementStatement movement, StatementProjector.Step step, ItemState state) {
-        String author = journal.line().author();
+        PartyId author = journal.line().author();
         return switch (movement) {
             case ReleaseStatement release ->
                 released(state, author, step).withLot(release.lot().orElse(""));
@@ -114,18 +119,22 @@ final class MovementProjector {
                         .withCustodian(
                                 takesBackFromUs(ship, state)
                                         ? state.addressee()
-                                        : ship.from().orElse(author))
-                        .withAddressee(ship.to())
+                                        : ship.from().map(PartyId::new).orElse(author))
+                        .withAddressee(new PartyId(ship.to()))
                         .withUnit("");
-            case ReceiveStatement receive -> released(state, author, step).withAddressee("");
+            case ReceiveStatement receive -> released(state, author, step).withAddressee(PartyId.NONE);
             case SellStatement sell ->
                 state.withCustodian(journal.book().seller()).soldIn(step.region());
             case ReturnStatement back ->
-                released(state, author, step).withRegion("").withAddressee("");
+                released(state, author, step).withRegion("").withAddressee(PartyId.NONE);
             case CancelStatement cancel ->
-                state.withStatus(ItemState.CANCELLED).withAddressee("").withUnit("");
+                state.withStatus(ItemState.CANCELLED)
+                        .withAddressee(PartyId.NONE)
+                        .withUnit("");
             case DestroyStatement destroy ->
-                state.withStatus(ItemState.DESTROYED).withAddressee("").withUnit("");
+                state.withStatus(ItemState.DESTROYED)
+                        .withAddressee(PartyId.NONE)
+                        .withUnit("");
             case ObserveStatement observe -> state;
             case AssignLotStatement assignment -> state.withLot(assignment.lot());
             case CorrectStatement correct -> throw new IllegalStateException("a correction restores an earlier state");
@@ -135,12 +144,12 @@ final class MovementProjector {
     /** The addressee from which a brand takes goods back stays their holder in its own read model, so that it sees the brand's receipt. */
     private boolean takesBackFromUs(ShipStatement ship, ItemState state) {
         return ship.from().filter(ship.to()::equals).isPresent()
-                && ship.to().equals(journal.line().author())
+                && ship.to().equals(journal.line().author().value())
                 && journal.isOwn(state.addressee())
-                && !journal.isOwn(ship.to());
+                && !journal.isOwn(new PartyId(ship.to()));
     }
 
-    private static ItemState released(ItemState state, String author, StatementProjector.Step step) {
+    private static ItemState released(ItemState state, PartyId author, StatementProjector.Step step) {
         return state.withStatus(ItemState.RELEASED).withCustodian(author).withPlace(step.region());
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.OpenedItem;
 import com.jitrace.app.text.IndexSpan;
 import java.util.BitSet;
@@ -23,7 +24,7 @@ final class OpenedItemBuffer {
     }
 
     private final ProjectionRepository projectionRepository;
-    private final Map<String, Batch> batches = new HashMap<>();
+    private final Map<BatchRef, Batch> batches = new HashMap<>();
     private final Set<OpenedItem> stored = new HashSet<>();
     private Optional<Boolean> anyStored = Optional.empty();
 
@@ -31,12 +32,12 @@ final class OpenedItemBuffer {
         this.projectionRepository = projectionRepository;
     }
 
-    List<OpenedItem> within(String ref, IndexSpan span) {
+    List<OpenedItem> within(BatchRef ref, IndexSpan span) {
         return List.copyOf(
                 loaded(ref, span).subMap(span.first(), true, span.last(), true).values());
     }
 
-    Optional<OpenedItem> find(String ref, int index) {
+    Optional<OpenedItem> find(BatchRef ref, int index) {
         return within(ref, new IndexSpan(index, index)).stream().findFirst();
     }
 
@@ -63,7 +64,7 @@ final class OpenedItemBuffer {
     }
 
     /** Most organisations have no opened items, which takes one query for the whole block. */
-    private NavigableMap<Integer, OpenedItem> loaded(String ref, IndexSpan span) {
+    private NavigableMap<Integer, OpenedItem> loaded(BatchRef ref, IndexSpan span) {
         Batch batch = batches.computeIfAbsent(ref, unknown -> new Batch());
         if (anyStored.isEmpty()) {
             anyStored = Optional.of(projectionRepository.hasOpened());

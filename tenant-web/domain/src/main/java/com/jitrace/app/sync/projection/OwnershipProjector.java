@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.routing.EntryPosition;
@@ -32,9 +34,10 @@ final class OwnershipProjector {
     void write(OwnershipStatement ownership) {
         ItemReference item = ownership.item();
         journal.items(
-                new StatementProjector.Step(ownership.type(), "", "", "", key(ownership), EventDetails.none()),
+                new StatementProjector.Step(
+                        ownership.type(), PartyId.NONE, PartyId.NONE, "", key(ownership), EventDetails.none()),
                 "",
-                item.batch(),
+                new BatchRef(item.batch()),
                 List.of(new IndexSpan(item.index(), item.index())),
                 state -> after(ownership, state));
     }
@@ -62,21 +65,22 @@ final class OwnershipProjector {
     }
 
     /** The chain keeps a sold item with the author of its sale, or with its last sender, where the read model has its seller. */
-    private Optional<String> custodianOnChain(ItemReference item) {
-        return readModelQueries.journey(item.batch(), item.index()).reversed().stream()
+    private Optional<PartyId> custodianOnChain(ItemReference item) {
+        return readModelQueries.journey(new BatchRef(item.batch()), item.index()).reversed().stream()
                 .filter(step -> !step.prior().status().equals(ItemState.SOLD))
                 .flatMap(step -> switch (step.act()) {
                     case "sell" -> Stream.of(step.author());
                     case "claim" -> Stream.of(step.prior().custodian());
-                    default -> Stream.<String>empty();
+                    default -> Stream.<PartyId>empty();
                 })
                 .findFirst();
     }
 
     /** A dealer that records no receipts has sold the item all the same. A partner keeps the sender, to which the chain sends later entries. */
     private ItemState bought(ItemState state, ItemReference item) {
-        String seller =
-                journal.book().isOwnBatch(item.batch()) ? state.custody().holder() : state.custodian();
+        PartyId seller = journal.book().isOwnBatch(new BatchRef(item.batch()))
+                ? state.custody().holder()
+                : state.custodian();
         EntryPosition line = journal.line();
         String region =
                 line.place() > 0 && line.batch().statements().get(line.place() - 1) instanceof ObserveStatement purchase
@@ -85,7 +89,7 @@ final class OwnershipProjector {
         return state.withStatus(ItemState.SOLD)
                 .withCustodian(seller)
                 .withRegion(region)
-                .withAddressee("")
+                .withAddressee(PartyId.NONE)
                 .withUnit("");
     }
 }

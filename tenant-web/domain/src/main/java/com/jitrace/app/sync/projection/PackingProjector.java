@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -27,7 +29,7 @@ final class PackingProjector {
 
     void write(PackingStatement packing) {
         StatementProjector.Step step =
-                new StatementProjector.Step(packing.type(), "", packing.unit(), packing.details());
+                new StatementProjector.Step(packing.type(), PartyId.NONE, packing.unit(), packing.details());
         PackedUnit unit = rows.unitToPack(packing.unit())
                 .orElseGet(() -> new PackedUnit(packing.unit(), journal.line().author()));
         journal.unit(step, unit);
@@ -38,7 +40,7 @@ final class PackingProjector {
                 .withCustody(new ItemState.Custody(held.custodian(), held.addressee(), state.place()))
                 .withUnit(in ? unit.id() : "");
         for (BatchItems items : packing.contents().items()) {
-            journal.items(step, "", items.batch(), ItemStateRun.spansOf(items), after);
+            journal.items(step, "", new BatchRef(items.batch()), ItemStateRun.spansOf(items), after);
         }
         if (!packing.contents().units().isEmpty()) {
             writeUnits(packing, step, held);

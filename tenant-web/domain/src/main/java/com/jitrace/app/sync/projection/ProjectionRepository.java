@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
@@ -145,7 +147,7 @@ public class ProjectionRepository {
         session.persist(unitEvent);
     }
 
-    void storeUnits(Set<Map.Entry<String, String>> outerByUnit, String sender, Map<String, Long> lastLeaves) {
+    void storeUnits(Set<Map.Entry<String, String>> outerByUnit, PartyId sender, Map<String, Long> lastLeaves) {
         Sql.insert(
                 session,
                 "REPLACE INTO rm_unit (id, inside, custodian, last_leaf)",
@@ -236,7 +238,7 @@ public class ProjectionRepository {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM rm_opened)").number(session) > 0;
     }
 
-    List<OpenedItem> opened(String ref, int first, int last) {
+    List<OpenedItem> opened(BatchRef ref, int first, int last) {
         return ItemQueries.opened(ref, first, last).list(session, OpenedItem.class);
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.ShippedUnitSnapshot;
 import com.jitrace.chain.entry.BatchItems;
@@ -11,12 +13,12 @@ import java.util.stream.Collectors;
 
 /** Tells a read model what is in a unit that is being shipped to it, in place of what it may remember from an earlier stay. */
 record ShippedUnitSnapshotProjector(BlockChanges rows) {
-    void write(ProjectionRepository projectionRepository, ShippedUnitSnapshot list, String sender) {
+    void write(ProjectionRepository projectionRepository, ShippedUnitSnapshot list, PartyId sender) {
         forgetContents(projectionRepository, list);
         rows.runs()
                 .preload(list.items().stream()
                         .map(some -> new BatchItems(
-                                some.ref(),
+                                some.ref().value(),
                                 IndexRanges.of(some.span().first(), some.span().last())))
                         .toList());
         list.items().forEach(some -> rows.runs().change(some.ref(), some.span(), state -> state.withUnit(some.unit())));
@@ -32,8 +34,11 @@ record ShippedUnitSnapshotProjector(BlockChanges rows) {
         Set<String> units = list.units().keySet();
         List<BatchItems> remembered = projectionRepository.itemsInUnits(units);
         rows.runs().preload(remembered);
-        remembered.forEach(some ->
-                rows.runs().change(some.batch(), ItemStateRun.spansOf(some).getFirst(), state -> state.withUnit("")));
+        remembered.forEach(some -> rows.runs()
+                .change(
+                        new BatchRef(some.batch()),
+                        ItemStateRun.spansOf(some).getFirst(),
+                        state -> state.withUnit("")));
         projectionRepository.releaseUnitsInside(units);
     }
 }

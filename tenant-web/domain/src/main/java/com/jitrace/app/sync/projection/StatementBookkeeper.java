@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -18,7 +20,7 @@ import java.util.Optional;
 
 /** Enters what one statement does to items into the sums of goods and the book of stock and sales. */
 record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPosition line) {
-    void changed(String ref, ItemStateRun before, ItemState after) {
+    void changed(BatchRef ref, ItemStateRun before, ItemState after) {
         if (before.state().equals(after)) {
             return;
         }
@@ -35,8 +37,8 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
             rows.notes()
                     .formerHolder(line.leaf())
                     .filter(party -> !party.equals(line.author()) && !party.equals(to.party()))
-                    .ifPresent(
-                            party -> rows.book().bypass(ref, before.span(), to.party(), line.author(), party, booking));
+                    .ifPresent(party ->
+                            rows.book().bypass(ref, before.span(), to.party(), line.author(), party.value(), booking));
         }
         StepOnBehalf.begunBy(line).ifPresent(step -> {
             step.nextPartner()
@@ -77,23 +79,24 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
     }
 
     /** The author of this sale, or the partner for which it was recorded. */
-    String seller() {
+    PartyId seller() {
         return StepOnBehalf.isReportedSale(line)
                 ? rows.notes().formerHolder(line.leaf()).orElse(line.author())
                 : line.author();
     }
 
-    boolean isOwnBatch(String ref) {
+    boolean isOwnBatch(BatchRef ref) {
         return rows.isOwn(ref);
     }
 
     /** Only the word of the goods' own brand counts, because partners can write any observation. */
     void observed(ObserveStatement observation, BatchItems items) {
         boolean opens = observation.kind().equals(OpenedItem.OBSERVATION);
-        if ((!opens && !observation.kind().equals(OpenedItem.WITHDRAWAL)) || !isByBrandOf(items.batch())) {
+        if ((!opens && !observation.kind().equals(OpenedItem.WITHDRAWAL))
+                || !isByBrandOf(new BatchRef(items.batch()))) {
             return;
         }
-        String ref = items.batch();
+        BatchRef ref = new BatchRef(items.batch());
         String place = observation.details().place().map(EventPlace::region).orElse("");
         int index = items.ranges().ranges().getFirst().first();
         ItemState state =
@@ -106,7 +109,7 @@ record StatementBookkeeper(BlockChanges rows, ChainVisibility slice, EntryPositi
         }
     }
 
-    private boolean isByBrandOf(String ref) {
+    private boolean isByBrandOf(BatchRef ref) {
         return slice.own().contains(line.author())
                 ? rows.isOwn(ref)
                 : slice.brands().contains(line.author());

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRun;
@@ -28,13 +30,13 @@ final class StatementProjector {
      * @param packing the unit named by a packing entry, or ""
      * @param ownerKey the key named by an entry about ownership, or ""
      */
-    record Step(String act, String from, String to, String packing, String ownerKey, EventDetails details) {
-        Step(String act, String to, String packing, EventDetails details) {
-            this(act, "", to, packing, "", details);
+    record Step(String act, PartyId from, PartyId to, String packing, String ownerKey, EventDetails details) {
+        Step(String act, PartyId to, String packing, EventDetails details) {
+            this(act, PartyId.NONE, to, packing, "", details);
         }
 
         static Step of(String act, EventDetails details) {
-            return new Step(act, "", "", details);
+            return new Step(act, PartyId.NONE, "", details);
         }
 
         String region() {
@@ -76,7 +78,7 @@ final class StatementProjector {
         return seen;
     }
 
-    boolean isOwn(String party) {
+    boolean isOwn(PartyId party) {
         return slice.own().contains(party);
     }
 
@@ -95,7 +97,7 @@ final class StatementProjector {
      * @param via the moved unit that contains the items, or "" when the entry names the items
      * @param spans ascending and disjoint
      */
-    void items(Step step, String via, String ref, List<IndexSpan> spans, UnaryOperator<ItemState> after) {
+    void items(Step step, String via, BatchRef ref, List<IndexSpan> spans, UnaryOperator<ItemState> after) {
         boolean all = seesAll(step, ref);
         rows.runs().preload(ref, spans);
         for (IndexSpan span : spans) {
@@ -120,7 +122,7 @@ final class StatementProjector {
         }
     }
 
-    private boolean seesAll(Step step, String ref) {
+    private boolean seesAll(Step step, BatchRef ref) {
         return slice.own().contains(line.author()) || slice.own().contains(step.to()) || rows.isOwn(ref);
     }
 
@@ -138,13 +140,13 @@ final class StatementProjector {
         rows.runs()
                 .preload(contents.stream()
                         .map(row -> new BatchItems(
-                                row.ref(),
+                                row.ref().value(),
                                 IndexRanges.of(row.run().first(), row.run().last())))
                         .toList());
         return contents;
     }
 
-    private ItemJourneyStep event(Step step, String via, String ref, ItemStateRun run) {
+    private ItemJourneyStep event(Step step, String via, BatchRef ref, ItemStateRun run) {
         Optional<EventPlace> place = step.details().place();
         ItemJourneyStep.Circumstances circumstances = new ItemJourneyStep.Circumstances(
                 step.details().at().orElse(0L),
@@ -162,9 +164,9 @@ final class StatementProjector {
     }
 
     /** Items taken out of a recalled unit stay recalled. */
-    private void copyRecallFromUnit(String ref, ItemStateRun run) {
+    private void copyRecallFromUnit(BatchRef ref, ItemStateRun run) {
         rows.recallOf(run.state().unit()).ifPresent(flag -> {
-            CertifiedRecall.Target items = new CertifiedRecall.Target("items", ref, run.first(), run.last());
+            CertifiedRecall.Target items = new CertifiedRecall.Target("items", ref.value(), run.first(), run.last());
             rows.addCopy(flag.about(nextFlag(), items));
         });
     }

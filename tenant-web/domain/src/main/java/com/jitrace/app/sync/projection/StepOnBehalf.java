@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.CorrectStatement;
@@ -51,7 +52,7 @@ record StepOnBehalf(EntryPosition line) {
     static boolean isRestoration(EntryPosition line) {
         return line.statement() instanceof ShipStatement ship
                 && ship.from().isPresent()
-                && !ship.to().equals(line.author())
+                && !ship.to().equals(line.author().value())
                 && line.place() > 0
                 && line.batch().statements().get(line.place() - 1) instanceof MovementStatement before
                 && (before instanceof CorrectStatement || before instanceof ReturnStatement)
@@ -93,10 +94,10 @@ record StepOnBehalf(EntryPosition line) {
         return Optional.empty();
     }
 
-    private static boolean isOrderToItself(Statement statement, String author) {
+    private static boolean isOrderToItself(Statement statement, PartyId author) {
         return statement instanceof ShipStatement ship
                 && ship.from().isPresent()
-                && ship.to().equals(author);
+                && ship.to().equals(author.value());
     }
 
     private ShipStatement order() {

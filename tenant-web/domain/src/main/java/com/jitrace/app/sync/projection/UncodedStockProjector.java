@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.CountedPartsMovement;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.UncodedPartStock;
@@ -30,7 +31,7 @@ final class UncodedStockProjector {
     }
 
     void write(CountedPartsStatement stock) {
-        String author = journal.line().author();
+        String author = journal.line().author().value();
         CountedPartsMovement.Flow flow = switch (stock.flow()) {
             case IN -> new CountedPartsMovement.Flow("", author, stock.qty());
             case OUT -> new CountedPartsMovement.Flow(author, "", stock.qty());
@@ -65,7 +66,7 @@ final class UncodedStockProjector {
     }
 
     private boolean keeps(boolean ownLot, String holder) {
-        return !holder.isEmpty() && (ownLot || slice.own().contains(holder) || isOwnItem(holder));
+        return !holder.isEmpty() && (ownLot || slice.own().contains(new PartyId(holder)) || isOwnItem(holder));
     }
 
     private boolean isOwnItem(String holder) {

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.routing.EntryPosition;
 import com.jitrace.chain.entry.Statement;
@@ -12,7 +14,7 @@ final class VisibleEntryCollector {
     private final List<String> ranges = new ArrayList<>();
     private boolean concerned;
     private String subject = "";
-    private String to = "";
+    private PartyId to = PartyId.NONE;
     private long items;
 
     /** Notes that the entry concerns the organisation. */
@@ -25,11 +27,11 @@ final class VisibleEntryCollector {
         subject = id;
     }
 
-    void addressedTo(String party) {
+    void addressedTo(PartyId party) {
         to = party;
     }
 
-    void items(String ref, ItemStateRun run) {
+    void items(BatchRef ref, ItemStateRun run) {
         concerned = true;
         items += run.count();
         if (ranges.size() < EntryCertifiedEvent.RANGES_MAX) {
@@ -45,8 +47,8 @@ final class VisibleEntryCollector {
                         statement.type(),
                         line.height(),
                         line.time(),
-                        line.author(),
-                        to,
+                        line.author().value(),
+                        to.value(),
                         subject,
                         items,
                         List.copyOf(ranges)))

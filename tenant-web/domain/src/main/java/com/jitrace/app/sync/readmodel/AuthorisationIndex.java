@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -15,7 +17,7 @@ public final class AuthorisationIndex {
     private record SellingRegions(long since, Set<String> regions) {}
 
     private final List<CertifiedAuthorisation> all;
-    private final Map<String, List<CertifiedAuthorisation>> byParty;
+    private final Map<PartyId, List<CertifiedAuthorisation>> byParty;
     private final NavigableSet<Long> changes = new TreeSet<>();
 
     /** Products that no authorisation names share the key "*". */
@@ -38,20 +40,20 @@ public final class AuthorisationIndex {
     }
 
     /** Also those that have ended. */
-    public List<CertifiedAuthorisation> of(String party) {
+    public List<CertifiedAuthorisation> of(PartyId party) {
         return byParty.getOrDefault(party, List.of());
     }
 
     /** The regions and countries in which any partner may sell the product at this time, or "*". */
-    public Set<String> sellingRegions(String productId, long time) {
-        String product = namedProducts.contains(productId) ? productId : "*";
+    public Set<String> sellingRegions(ProductId productId, long time) {
+        String product = namedProducts.contains(productId.value()) ? productId.value() : "*";
         long since = Objects.requireNonNullElse(changes.floor(time), Long.MIN_VALUE);
         SellingRegions known = sellingByProduct.get(product);
         if (known == null || known.since() != since) {
             known = new SellingRegions(
                     since,
                     all.stream()
-                            .filter(one -> one.allows("sell", time) && one.covers(product))
+                            .filter(one -> one.allows("sell", time) && one.covers(new ProductId(product)))
                             .flatMap(one -> one.regions().stream())
                             .collect(Collectors.toUnmodifiableSet()));
             sellingByProduct.put(product, known);

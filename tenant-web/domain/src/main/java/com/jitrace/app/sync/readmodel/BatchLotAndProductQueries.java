@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -25,11 +27,14 @@ public class BatchLotAndProductQueries {
     }
 
     /** The products of those of these batches that the organisation has issued. */
-    public Map<String, String> productsByRef(Set<String> refs) {
+    public Map<BatchRef, ProductId> productsByRef(Set<BatchRef> refs) {
         return refs.isEmpty()
                 ? Map.of()
                 : Sql.of("SELECT ref, product_id FROM rm_batch WHERE ref IN (?)", refs)
-                        .list(session, row -> Map.entry(row.getString("ref"), row.getString("product_id")))
+                        .list(
+                                session,
+                                row -> Map.entry(
+                                        new BatchRef(row.getString("ref")), new ProductId(row.getString("product_id"))))
                         .stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
@@ -45,9 +50,9 @@ public class BatchLotAndProductQueries {
         };
     }
 
-    public Stream<String> ofBatches(Stream<String> refs) {
+    public Stream<ProductId> ofBatches(Stream<BatchRef> refs) {
         return refs.distinct()
-                .flatMap(ref -> Stream.ofNullable(session.find(CertifiedBatch.class, ref)))
+                .flatMap(ref -> Stream.ofNullable(session.find(CertifiedBatch.class, Sql.ascii(ref))))
                 .map(CertifiedBatch::productId);
     }
 
@@ -55,15 +60,15 @@ public class BatchLotAndProductQueries {
         return Optional.ofNullable(session.find(CertifiedLot.class, id));
     }
 
-    public Optional<CertifiedBatch> findBatch(String id) {
-        return Optional.ofNullable(session.find(CertifiedBatch.class, id));
+    public Optional<CertifiedBatch> findBatch(BatchRef id) {
+        return Optional.ofNullable(session.find(CertifiedBatch.class, Sql.ascii(id)));
     }
 
-    public CertifiedBatch batchOf(String ref) {
-        return session.find(CertifiedBatch.class, ref);
+    public CertifiedBatch batchOf(BatchRef ref) {
+        return session.find(CertifiedBatch.class, Sql.ascii(ref));
     }
 
-    boolean anyRecallInForce(Set<String> refs, Set<String> products) {
+    boolean anyRecallInForce(Set<BatchRef> refs, Set<ProductId> products) {
         Sql concerning = Sql.of("lifted_at = 0")
                 .andIf(
                         !refs.isEmpty(),
@@ -82,12 +87,12 @@ public class BatchLotAndProductQueries {
     }
 
     /** How many of these batches the organisation has issued. */
-    public long countOwn(Set<String> refs) {
+    public long countOwn(Set<BatchRef> refs) {
         return Sql.of("SELECT COUNT(*) FROM rm_batch WHERE ref IN (?)", refs).number(session);
     }
 
     /** The number of items in a batch; 0 if the organisation has not issued it. */
-    public long sizeOf(String ref) {
+    public long sizeOf(BatchRef ref) {
         return Sql.of("SELECT MAX(count) FROM rm_batch WHERE ref = ?", ref).number(session);
     }
 

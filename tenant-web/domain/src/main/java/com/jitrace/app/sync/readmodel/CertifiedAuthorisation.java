@@ -1,6 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -34,16 +36,16 @@ public class CertifiedAuthorisation {
 
     public CertifiedAuthorisation(
             String id,
-            String byParty,
-            String toParty,
+            PartyId byParty,
+            PartyId toParty,
             List<String> acts,
             List<String> products,
             List<String> regions,
             long from,
             long until) {
         this.id = id;
-        this.byParty = byParty;
-        this.toParty = toParty;
+        this.byParty = byParty.value();
+        this.toParty = toParty.value();
         this.acts = String.join(" ", acts);
         this.products = String.join(" ", products);
         this.regions = String.join(" ", regions);
@@ -66,12 +68,12 @@ public class CertifiedAuthorisation {
         return id;
     }
 
-    public String byParty() {
-        return byParty;
+    public PartyId byParty() {
+        return new PartyId(byParty);
     }
 
-    public String toParty() {
-        return toParty;
+    public PartyId toParty() {
+        return new PartyId(toParty);
     }
 
     public List<String> acts() {
@@ -123,8 +125,8 @@ public class CertifiedAuthorisation {
         return !revoked() && time <= until;
     }
 
-    public boolean covers(String product) {
-        return products().contains("*") || products().contains(product);
+    public boolean covers(ProductId product) {
+        return products().contains("*") || products().contains(product.value());
     }
 
     /** Whether its scope covers an ISO 3166-2 region. */

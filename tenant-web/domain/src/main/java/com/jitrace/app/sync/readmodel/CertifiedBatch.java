@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -23,17 +26,17 @@ public class CertifiedBatch {
     protected CertifiedBatch() {}
 
     public CertifiedBatch(
-            String ref,
-            String brand,
-            String productId,
+            BatchRef ref,
+            PartyId brand,
+            ProductId productId,
             String licenceId,
             int count,
             long height,
             long blockTime,
             long leafIndex) {
-        this.ref = ref;
-        this.brand = brand;
-        this.productId = productId;
+        this.ref = ref.value();
+        this.brand = brand.value();
+        this.productId = productId.value();
         this.licenceId = licenceId;
         this.count = count;
         this.height = height;
@@ -41,16 +44,16 @@ public class CertifiedBatch {
         this.leafIndex = leafIndex;
     }
 
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
-    public String brand() {
-        return brand;
+    public PartyId brand() {
+        return new PartyId(brand);
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     public String licenceId() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -22,9 +23,9 @@ public class CertifiedLicence {
     @SuppressWarnings("NullAway.Init")
     protected CertifiedLicence() {}
 
-    public CertifiedLicence(String id, String brand, long granted, long until) {
+    public CertifiedLicence(String id, PartyId brand, long granted, long until) {
         this.id = id;
-        this.brand = brand;
+        this.brand = brand.value();
         this.granted = granted;
         this.until = until;
     }
@@ -33,8 +34,8 @@ public class CertifiedLicence {
         return id;
     }
 
-    public String brand() {
-        return brand;
+    public PartyId brand() {
+        return new PartyId(brand);
     }
 
     public long granted() {

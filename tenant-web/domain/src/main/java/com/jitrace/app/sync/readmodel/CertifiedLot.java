@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -22,9 +23,9 @@ public class CertifiedLot {
     @SuppressWarnings("NullAway.Init")
     protected CertifiedLot() {}
 
-    public CertifiedLot(String id, String productId, String commitment, long leafIndex) {
+    public CertifiedLot(String id, ProductId productId, String commitment, long leafIndex) {
         this.id = id;
-        this.productId = productId;
+        this.productId = productId.value();
         this.commitment = commitment;
         this.leafIndex = leafIndex;
     }
@@ -33,8 +34,8 @@ public class CertifiedLot {
         return id;
     }
 
-    public String productId() {
-        return productId;
+    public ProductId productId() {
+        return new ProductId(productId);
     }
 
     public String commitment() {

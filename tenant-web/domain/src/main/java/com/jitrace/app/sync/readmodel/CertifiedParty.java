@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -19,8 +20,8 @@ public class CertifiedParty {
     @SuppressWarnings("NullAway.Init")
     protected CertifiedParty() {}
 
-    public CertifiedParty(String id, String kind, @Nullable String name, long height) {
-        this.id = id;
+    public CertifiedParty(PartyId id, String kind, @Nullable String name, long height) {
+        this.id = id.value();
         this.kind = kind;
         this.name = name;
         this.height = height;

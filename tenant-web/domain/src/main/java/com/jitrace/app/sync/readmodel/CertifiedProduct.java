@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -18,19 +20,19 @@ public class CertifiedProduct {
     @SuppressWarnings("NullAway.Init")
     protected CertifiedProduct() {}
 
-    public CertifiedProduct(String id, String brand, String sheetHash, long leafIndex) {
+    public CertifiedProduct(String id, PartyId brand, String sheetHash, long leafIndex) {
         this.id = id;
-        this.brand = brand;
+        this.brand = brand.value();
         this.sheetHash = sheetHash;
         this.leafIndex = leafIndex;
     }
 
-    public String id() {
-        return id;
+    public ProductId id() {
+        return new ProductId(id);
     }
 
-    public String brand() {
-        return brand;
+    public PartyId brand() {
+        return new PartyId(brand);
     }
 
     /** SHA-256 of the sheet's canonical JSON, 64 hex digits. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -61,11 +63,12 @@ public class CertifiedRecall {
     }
 
     /** Whether it names the product, the lot, the batch or some of the items of this run. Recalls of a unit that contains them are not considered. */
-    public boolean concerns(String product, String ref, ItemStateRun run) {
+    public boolean concerns(ProductId product, BatchRef ref, ItemStateRun run) {
         return switch (scope) {
-            case "product" -> target.equals(product);
+            case "product" -> target.equals(product.value());
             case "lot" -> target.equals(run.state().lot());
-            case "batch", "items" -> target.equals(ref) && run.span().overlaps(new IndexSpan(firstIndex, lastIndex));
+            case "batch", "items" ->
+                target.equals(ref.value()) && run.span().overlaps(new IndexSpan(firstIndex, lastIndex));
             default -> false;
         };
     }

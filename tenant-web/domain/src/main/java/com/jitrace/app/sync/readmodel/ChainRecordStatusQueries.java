@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -40,7 +41,7 @@ public class ChainRecordStatusQueries {
     }
 
     /** The rows {@code ref} of the batches of exactly this product. */
-    public static Sql batchesOf(String productId) {
+    public static Sql batchesOf(ProductId productId) {
         return Sql.of("SELECT b.ref FROM rm_batch b WHERE b.product_id = ?", productId);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -36,10 +37,10 @@ public class CountedPartsMovement {
     @SuppressWarnings("NullAway.Init")
     protected CountedPartsMovement() {}
 
-    public CountedPartsMovement(Id id, String act, String author, Flow flow, String region, long blockTime) {
+    public CountedPartsMovement(Id id, String act, PartyId author, Flow flow, String region, long blockTime) {
         this.id = id;
         this.act = act;
-        this.author = author;
+        this.author = author.value();
         this.fromHolder = flow.from();
         this.toHolder = flow.to();
         this.qty = flow.qty();
@@ -60,8 +61,8 @@ public class CountedPartsMovement {
         return act;
     }
 
-    public String author() {
-        return author;
+    public PartyId author() {
+        return new PartyId(author);
     }
 
     public Flow flow() {

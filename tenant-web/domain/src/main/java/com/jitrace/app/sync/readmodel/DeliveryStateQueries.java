@@ -1,6 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.geo.AreaHierarchy;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -28,7 +29,7 @@ public class DeliveryStateQueries {
 
     private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
 
-    private record Territory(String toParty, String regions) {}
+    private record Territory(PartyId toParty, String regions) {}
 
     /**
      * Conditions on the sums of goods.
@@ -80,12 +81,12 @@ public class DeliveryStateQueries {
     }
 
     /** Returns those of these parties that are silent, without reading all partners, of which a brand may have thousands. */
-    public Set<String> silentAmong(Collection<String> parties) {
-        return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).texts(session));
+    public Set<PartyId> silentAmong(Collection<PartyId> parties) {
+        return Set.copyOf(Sql.of("? AND p.party_id IN (?)", SILENT, parties).ids(session, PartyId::new));
     }
 
     /** The only region or country of each partner's territory; "" if it has several countries. */
-    public Map<String, String> destinations() {
+    public Map<PartyId, String> destinations() {
         return destinations(StockQueries.territories());
     }
 
@@ -99,7 +100,7 @@ public class DeliveryStateQueries {
     public Sql place(Conditions conditions) {
         String table = conditions.table();
 
-        Map<String, List<String>> receivers = destinations(
+        Map<String, List<PartyId>> receivers = destinations(
                         Sql.of("? WHERE to_party IN (?)", StockQueries.territories(), StockQueries.addressees()))
                 .entrySet()
                 .stream()
@@ -116,7 +117,7 @@ public class DeliveryStateQueries {
                 Sql.joined(" ", destinations));
     }
 
-    private Map<String, String> destinations(Sql territories) {
+    private Map<PartyId, String> destinations(Sql territories) {
         return territories.list(session, Territory.class).stream()
                 .collect(Collectors.groupingBy(
                         Territory::toParty,

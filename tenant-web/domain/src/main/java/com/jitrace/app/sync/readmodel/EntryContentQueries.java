@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
@@ -12,7 +13,7 @@ import org.hibernate.Session;
 public class EntryContentQueries {
 
     /** Neighbouring parts, and the item that they were built into or taken out of. */
-    public record Parts(String partRef, int partFirst, int partLast, String parentRef, int parentIndex) {}
+    public record Parts(BatchRef partRef, int partFirst, int partLast, BatchRef parentRef, int parentIndex) {}
 
     /** @param changedAt when the recall was set or lifted, in milliseconds since 1970 */
     public record RecallChange(String scope, String target, int firstIndex, int lastIndex, long changedAt) {}
@@ -55,8 +56,8 @@ public class EntryContentQueries {
 
     /** By way of the entry's items where parts are taken out, because only these columns have an index. */
     private Sql isPartOf(long leaf) {
-        List<String> refs = Sql.of("SELECT DISTINCT ref FROM rm_event WHERE leaf_index = ?", leaf)
-                .texts(session);
+        List<BatchRef> refs = Sql.of("SELECT DISTINCT ref FROM rm_event WHERE leaf_index = ?", leaf)
+                .ids(session, BatchRef::new);
         return Sql.of("(leaf_index = ? OR out_leaf = ? AND part_ref IN (?))", leaf, leaf, refs);
     }
 

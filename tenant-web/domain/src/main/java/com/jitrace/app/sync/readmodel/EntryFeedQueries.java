@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -15,13 +17,13 @@ public class EntryFeedQueries {
     public record Movement(
             long leafIndex,
             int part,
-            String ref,
+            BatchRef ref,
             int firstIndex,
             int lastIndex,
             String act,
             long happenedAt,
-            String author,
-            String toParty,
+            PartyId author,
+            PartyId toParty,
             String region) {}
 
     private final Session session;
@@ -74,7 +76,7 @@ public class EntryFeedQueries {
      * @param batches a subquery for refs
      */
     public List<Movement> movementsAfter(
-            ItemJourneyStep.Id last, List<String> acts, Collection<String> parties, Sql batches, int rowsMax) {
+            ItemJourneyStep.Id last, List<String> acts, Collection<PartyId> parties, Sql batches, int rowsMax) {
         return Sql.of("""
                 SELECT leaf_index, part, ref, first_index, last_index, act, author, to_party, region,
                   IF(captured_at > 0, captured_at, block_time) AS happened_at

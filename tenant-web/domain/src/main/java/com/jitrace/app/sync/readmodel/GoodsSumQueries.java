@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -26,7 +29,7 @@ public class GoodsSumQueries {
     }
 
     /** The last run of a batch's items that are not released, and the number of all such items. */
-    public record UnreleasedItems(String ref, int runFirst, int runLast, long total) {}
+    public record UnreleasedItems(BatchRef ref, int runFirst, int runLast, long total) {}
 
     private final Session session;
 
@@ -39,14 +42,14 @@ public class GoodsSumQueries {
      * The groups of goods that an organisation follows: its own products anywhere, and others' only while it has or expects them. The rows are
      * {@code ref, custodian, addressee, place, status, product_id, items, opened, since, due, usual_millis}; only its own goods name their product.
      */
-    public static Sql followedBy(List<String> ownParties) {
+    public static Sql followedBy(List<PartyId> ownParties) {
         return Sql.of(
                 "SELECT ref, custodian, addressee, place, status, product_id, items, opened, since, due, usual_millis FROM rm_holding WHERE ?",
                 isFollowedBy(ownParties));
     }
 
     /** The condition for those rows. */
-    public static Sql isFollowedBy(List<String> ownParties) {
+    public static Sql isFollowedBy(List<PartyId> ownParties) {
         return Sql.of("(product_id <> '' OR custodian IN (?) OR addressee IN (?))", ownParties, ownParties);
     }
 
@@ -54,7 +57,7 @@ public class GoodsSumQueries {
      * The rows {@code quarter_hour, ref, source, target, place, product_id, items} of the flows of an organisation's own products, and of its own
      * sales. Source and target are parties or {@link FlowAccount}s.
      */
-    public static Sql flowsFollowedBy(List<String> ownParties) {
+    public static Sql flowsFollowedBy(List<PartyId> ownParties) {
         return Sql.of(
                 "SELECT quarter_hour, ref, source, target, place, product_id, items FROM rm_flow WHERE product_id <> '' OR source IN (?)",
                 ownParties);
@@ -67,12 +70,12 @@ public class GoodsSumQueries {
     }
 
     /** For each of these parties, the region in which it has received or sold the most items. */
-    public Map<String, String> mainPlaces(Collection<String> parties) {
-        Map<String, String> places = new HashMap<>();
+    public Map<PartyId, String> mainPlaces(Collection<PartyId> parties) {
+        Map<PartyId, String> places = new HashMap<>();
         Sql.of(
                         "SELECT custodian, place FROM rm_holding WHERE addressee = '' AND custodian IN (?) AND place <> '' GROUP BY 1, 2 ORDER BY SUM(items) DESC, 2",
                         parties)
-                .list(session, row -> Map.entry(row.getString("custodian"), row.getString("place")))
+                .list(session, row -> Map.entry(new PartyId(row.getString("custodian")), row.getString("place")))
                 .forEach(one -> places.putIfAbsent(one.getKey(), one.getValue()));
         return places;
     }
@@ -84,12 +87,12 @@ public class GoodsSumQueries {
                 condition(counted));
     }
 
-    public Map<String, Long> itemsByProduct(List<String> productIds, Counted counted) {
+    public Map<ProductId, Long> itemsByProduct(List<ProductId> productIds, Counted counted) {
         return Sql.of(
                         "SELECT product_id, SUM(items) FROM rm_holding WHERE product_id IN (?) AND ? GROUP BY product_id",
                         productIds,
                         condition(counted))
-                .sums(session);
+                .sumsBy(session, ProductId::new);
     }
 
     private static Sql condition(Counted counted) {
@@ -97,10 +100,10 @@ public class GoodsSumQueries {
     }
 
     /** Empty for a batch of another brand. */
-    public Map<String, Long> itemsByStatus(String ref) {
+    public Map<String, Long> itemsByStatus(BatchRef ref) {
         return Sql.of(
                         "SELECT status, SUM(items) FROM rm_holding WHERE ref = ? AND product_id <> '' GROUP BY status",
-                        Sql.ascii(ref))
+                        ref)
                 .sums(session);
     }
 
@@ -114,16 +117,16 @@ public class GoodsSumQueries {
                 .list(session, UnreleasedItems.class);
     }
 
-    public boolean isFollowed(String ref, List<String> ownParties) {
+    public boolean isFollowed(BatchRef ref, List<PartyId> ownParties) {
         return !Sql.of("SELECT ref FROM (?) h WHERE ref = ? LIMIT 1", followedBy(ownParties), ref)
                 .texts(session)
                 .isEmpty();
     }
 
     /** The batches of other brands of which an organisation has or expects goods. */
-    public List<String> batchesOfOtherBrands(List<String> ownParties) {
+    public List<BatchRef> batchesOfOtherBrands(List<PartyId> ownParties) {
         return Sql.of("SELECT DISTINCT ref FROM (?) h WHERE product_id = ''", followedBy(ownParties))
-                .texts(session);
+                .ids(session, BatchRef::new);
     }
 
     /** The places of all goods. It reads one entry of an index for each. */
@@ -132,12 +135,12 @@ public class GoodsSumQueries {
     }
 
     /** The parties to which goods are on their way, and perhaps "". It reads one entry of an index for each. */
-    public List<String> addressees() {
-        return Sql.of("SELECT DISTINCT addressee FROM rm_holding").texts(session);
+    public List<PartyId> addressees() {
+        return Sql.of("SELECT DISTINCT addressee FROM rm_holding").ids(session, PartyId::new);
     }
 
     /** Whether the party has shipped goods to another one since then; milliseconds since 1970. */
-    public boolean hasShippedSince(String party, long since) {
+    public boolean hasShippedSince(PartyId party, long since) {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM rm_shipment WHERE custodian = ? AND addressee <> ? AND sent_at >= ?)",
                                 party,

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
@@ -12,7 +14,7 @@ import org.hibernate.Session;
 public class InstalledPartQueries {
 
     /** @param lastBuiltInAt in milliseconds since 1970; 0 for counted pieces */
-    public record ProductInside(int item, String product, long pieces, long lastBuiltInAt) {}
+    public record ProductInside(int item, ProductId product, long pieces, long lastBuiltInAt) {}
 
     /** A condition on a row {@code p} of {@link #codedPartsIn}: a recall of the parts, their lot, their batch or their product is in force. */
     public static final Sql CODED_IS_RECALLED = Sql.of("""
@@ -40,7 +42,7 @@ public class InstalledPartQueries {
     }
 
     /** The pieces of each product that are in these items now; a product whose parts were all taken out has 0. */
-    public List<ProductInside> productsInside(String ref, IndexSpan items) {
+    public List<ProductInside> productsInside(BatchRef ref, IndexSpan items) {
         return Sql.of("""
                 SELECT p.parent_index AS item, b.product_id AS product,
                   SUM(IF(p.out_leaf = 0, p.part_last - p.part_first + 1, 0)) AS pieces, MAX(p.in_time) AS last_built_in_at
@@ -56,7 +58,7 @@ public class InstalledPartQueries {
      * A subquery for the ranges of parts with codes that are in an item now, with the columns {@code product_id, part_ref, part_first, part_last,
      * parent_ref, parent_index, in_time}.
      */
-    public static Sql codedPartsIn(String ref, int index) {
+    public static Sql codedPartsIn(BatchRef ref, int index) {
         return Sql.of("""
                 SELECT b.product_id, i.part_ref, i.part_first, i.part_last, i.parent_ref, i.parent_index, i.in_time
                 FROM rm_part i JOIN rm_batch b ON b.ref = i.part_ref
@@ -70,7 +72,7 @@ public class InstalledPartQueries {
     }
 
     /** A subquery for the lots of counted pieces that are in an item now, with the columns {@code product_id, lot, holder, qty}. */
-    public static Sql countedPartsIn(String ref, int index) {
+    public static Sql countedPartsIn(BatchRef ref, int index) {
         return Sql.of(
                 "SELECT t.product_id, s.lot, s.holder, s.qty FROM rm_stock s JOIN rm_lot t ON t.id = s.lot WHERE s.holder = ? AND s.qty > 0",
                 ref + "/" + index);

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
@@ -25,8 +27,8 @@ public class InstalledPartRange {
      * @param time of the block, milliseconds since 1970, UTC
      * @param region ISO 3166-2 region where it was done, or ""
      */
-    public record Deed(long leaf, String author, long time, String region) {
-        public static final Deed UNTOLD = new Deed(0, "", 0, "");
+    public record Deed(long leaf, PartyId author, long time, String region) {
+        public static final Deed UNTOLD = new Deed(0, PartyId.NONE, 0, "");
     }
 
     @EmbeddedId
@@ -47,30 +49,30 @@ public class InstalledPartRange {
     @SuppressWarnings("NullAway.Init")
     protected InstalledPartRange() {}
 
-    private InstalledPartRange(Id id, int last, String parentRef, int parentIndex, Deed in, Deed out) {
+    private InstalledPartRange(Id id, int last, BatchRef parentRef, int parentIndex, Deed in, Deed out) {
         this.id = id;
         this.partLast = last;
-        this.parentRef = parentRef;
+        this.parentRef = parentRef.value();
         this.parentIndex = parentIndex;
         this.inLeaf = in.leaf();
-        this.inAuthor = in.author();
+        this.inAuthor = in.author().value();
         this.inTime = in.time();
         this.inRegion = in.region();
         this.outLeaf = out.leaf();
-        this.outAuthor = out.author();
+        this.outAuthor = out.author().value();
         this.outTime = out.time();
         this.outRegion = out.region();
     }
 
-    public static InstalledPartRange in(String ref, IndexSpan parts, String parentRef, int parentIndex, Deed in) {
+    public static InstalledPartRange in(BatchRef ref, IndexSpan parts, BatchRef parentRef, int parentIndex, Deed in) {
         return new InstalledPartRange(
-                new Id(in.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, in, Deed.UNTOLD);
+                new Id(in.leaf(), ref.value(), parts.first()), parts.last(), parentRef, parentIndex, in, Deed.UNTOLD);
     }
 
     /** Parts that came out of an item, when this organisation could not see the entry that put them in. */
-    public static InstalledPartRange out(String ref, IndexSpan parts, String parentRef, int parentIndex, Deed out) {
+    public static InstalledPartRange out(BatchRef ref, IndexSpan parts, BatchRef parentRef, int parentIndex, Deed out) {
         return new InstalledPartRange(
-                new Id(out.leaf(), ref, parts.first()), parts.last(), parentRef, parentIndex, Deed.UNTOLD, out);
+                new Id(out.leaf(), ref.value(), parts.first()), parts.last(), parentRef, parentIndex, Deed.UNTOLD, out);
     }
 
     /**
@@ -87,7 +89,7 @@ public class InstalledPartRange {
         if (gone.first() == all.first()) {
             partLast = gone.last();
             outLeaf = out.leaf();
-            outAuthor = out.author();
+            outAuthor = out.author().value();
             outTime = out.time();
             outRegion = out.region();
         } else {
@@ -99,12 +101,17 @@ public class InstalledPartRange {
 
     private InstalledPartRange piece(IndexSpan span, Deed out) {
         return new InstalledPartRange(
-                new Id(id.leafIndex(), id.partRef(), span.first()), span.last(), parentRef, parentIndex, in(), out);
+                new Id(id.leafIndex(), id.partRef(), span.first()),
+                span.last(),
+                new BatchRef(parentRef),
+                parentIndex,
+                in(),
+                out);
     }
 
     /** The parts' batch. */
-    public String ref() {
-        return id.partRef();
+    public BatchRef ref() {
+        return new BatchRef(id.partRef());
     }
 
     public IndexSpan parts() {
@@ -115,8 +122,8 @@ public class InstalledPartRange {
         return parts().count();
     }
 
-    public String parentRef() {
-        return parentRef;
+    public BatchRef parentRef() {
+        return new BatchRef(parentRef);
     }
 
     public int parentIndex() {
@@ -128,10 +135,10 @@ public class InstalledPartRange {
     }
 
     public Deed in() {
-        return new Deed(inLeaf, inAuthor, inTime, inRegion);
+        return new Deed(inLeaf, new PartyId(inAuthor), inTime, inRegion);
     }
 
     public Deed out() {
-        return new Deed(outLeaf, outAuthor, outTime, outRegion);
+        return new Deed(outLeaf, new PartyId(outAuthor), outTime, outRegion);
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
@@ -33,7 +35,7 @@ public class ItemEventRepository {
 
     private static final int SHORT_ITEMS_MAX = 1 << (BITS_PER_LEVEL * (LONG_LEVEL_MIN - 1));
 
-    public record MovedItems(long leafIndex, String ref, int firstIndex, int lastIndex) {
+    public record MovedItems(long leafIndex, BatchRef ref, int firstIndex, int lastIndex) {
         public boolean areFew() {
             return lastIndex - firstIndex < SHORT_ITEMS_MAX;
         }
@@ -64,13 +66,13 @@ public class ItemEventRepository {
     }
 
     /** Whether any item of the batch has a business step; cached. */
-    public boolean hasBusinessSteps(String ref) {
+    public boolean hasBusinessSteps(BatchRef ref) {
         return cache.get(
                 HAS_BUSINESS_STEPS, List.of(ref), () -> !businessSteps(ref, 1).isEmpty());
     }
 
     /** The items of a batch's first business steps; they may overlap. */
-    public List<IndexSpan> businessSteps(String ref, int rowsMax) {
+    public List<IndexSpan> businessSteps(BatchRef ref, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_act) WHERE ref = ? AND act = 'observe' AND doc <> '' ORDER BY first_index, last_index LIMIT ?",
                         ref,
@@ -79,17 +81,17 @@ public class ItemEventRepository {
     }
 
     /** The steps of one item, oldest first. Each level of length is one range of the index, so the steps of other items are hardly read. */
-    List<ItemJourneyStep> of(String ref, int index) {
+    List<ItemJourneyStep> of(BatchRef ref, int index) {
         return overlapping(ref, new IndexSpan(index, index), 0, Integer.MAX_VALUE);
     }
 
     /** The long steps that concern any of these items, oldest first. */
-    public List<ItemJourneyStep> longSteps(String ref, IndexSpan items, int rowsMax) {
+    public List<ItemJourneyStep> longSteps(BatchRef ref, IndexSpan items, int rowsMax) {
         return overlapping(ref, items, LONG_LEVEL_MIN, rowsMax);
     }
 
     /** The items of the short steps in or just before this span. */
-    public List<IndexSpan> shortSteps(String ref, IndexSpan items, int rowsMax) {
+    public List<IndexSpan> shortSteps(BatchRef ref, IndexSpan items, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND span_level IN (0, 1) AND first_index BETWEEN ? AND ? LIMIT ?",
                         ref,
@@ -108,7 +110,7 @@ public class ItemEventRepository {
                 .list(session, MovedItems.class);
     }
 
-    private List<ItemJourneyStep> overlapping(String ref, IndexSpan items, int levelMin, int rowsMax) {
+    private List<ItemJourneyStep> overlapping(BatchRef ref, IndexSpan items, int levelMin, int rowsMax) {
         List<Sql> levels = IntStream.rangeClosed(levelMin, LEVEL_MAX)
                 .mapToObj(level -> Sql.of(
                         "span_level = ? AND first_index BETWEEN ? AND ?",
@@ -127,7 +129,7 @@ public class ItemEventRepository {
     }
 
     /** The steps up to a log index that may concern these ascending spans, oldest first. */
-    public List<ItemJourneyStep> near(String ref, List<IndexSpan> spans, long leafMax) {
+    public List<ItemJourneyStep> near(BatchRef ref, List<IndexSpan> spans, long leafMax) {
         List<Sql> ranges = new ArrayList<>();
         for (int level = 0; level <= LEVEL_MAX; level++) {
             int reach = (1 << (BITS_PER_LEVEL * level)) - 1;
@@ -229,18 +231,20 @@ public class ItemEventRepository {
     private static ItemJourneyStep read(ResultSet row) throws SQLException {
         ItemJourneyStep.Id id = new ItemJourneyStep.Id(row.getLong("leaf_index"), row.getInt("part"));
         ItemState.Custody custody = new ItemState.Custody(
-                row.getString("prior_custodian"), row.getString("prior_addressee"), row.getString("prior_place"));
+                new PartyId(row.getString("prior_custodian")),
+                new PartyId(row.getString("prior_addressee")),
+                row.getString("prior_place"));
         return new ItemJourneyStep(
                         id,
-                        row.getString("ref"),
+                        new BatchRef(row.getString("ref")),
                         row.getInt("first_index"),
                         row.getInt("last_index"),
                         row.getString("act"),
-                        row.getString("author"),
-                        row.getString("to_party"))
+                        new PartyId(row.getString("author")),
+                        new PartyId(row.getString("to_party")))
                 .of(row.getString("entry"), row.getString("packed_in"), row.getString("via_unit"))
                 .naming(row.getString("owner_key"))
-                .inPlaceOf(row.getString("from_party"))
+                .inPlaceOf(new PartyId(row.getString("from_party")))
                 .withDoc(row.getString("doc"))
                 .found(new ItemState(
                         row.getString("prior_status"),
@@ -259,10 +263,10 @@ public class ItemEventRepository {
     }
 
     /** The refs of the organisation's batches of which some item has such a step, newest first. Unlike EXISTS, the subquery cannot become a scan of all steps. */
-    public List<String> ownBatchesWith(String act) {
+    public List<BatchRef> ownBatchesWith(String act) {
         return Sql.of(
                         "SELECT b.ref FROM rm_batch b WHERE (SELECT 1 FROM rm_event e FORCE INDEX (rm_event_act) WHERE e.ref = b.ref AND e.act = ? LIMIT 1) ORDER BY b.leaf_index DESC",
                         act)
-                .texts(session);
+                .ids(session, BatchRef::new);
     }
 }

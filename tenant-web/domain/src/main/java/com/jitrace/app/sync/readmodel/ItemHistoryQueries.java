@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -15,7 +17,7 @@ public class ItemHistoryQueries {
      * @param toParty the receiver, or ""
      * @param region ISO 3166-2, or ""
      */
-    public record ItemStep(long at, String act, String author, String toParty, String region) {}
+    public record ItemStep(long at, String act, PartyId author, PartyId toParty, String region) {}
 
     private final Session session;
     private final ItemEventRepository itemEventRepository;
@@ -53,7 +55,7 @@ public class ItemHistoryQueries {
     }
 
     /** Newest first. */
-    public List<ItemStep> newestSteps(String ref, int index, int rowsMax) {
+    public List<ItemStep> newestSteps(BatchRef ref, int index, int rowsMax) {
         return Sql.of(
                         "SELECT IF(captured_at > 0, captured_at, block_time) AS at, act, author, to_party, region FROM rm_event"
                                 + " WHERE ref = ? AND first_index <= ? AND last_index >= ? ORDER BY leaf_index DESC LIMIT ?",
@@ -65,7 +67,7 @@ public class ItemHistoryQueries {
     }
 
     /** The lot that an item was in at this time, or else its first one; empty if no later step knows it, so that it is the present one. */
-    public Optional<String> lotAt(String ref, int index, long time) {
+    public Optional<String> lotAt(BatchRef ref, int index, long time) {
         return itemEventRepository.of(ref, index).stream()
                 .filter(step -> step.blockTime() > time)
                 .map(step -> step.prior().lot())
@@ -73,7 +75,7 @@ public class ItemHistoryQueries {
                 .findFirst();
     }
 
-    public List<String> leavesOfItem(String ref, int index) {
+    public List<String> leavesOfItem(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT leaf_index FROM rm_event FORCE INDEX (rm_event_span) WHERE ref = ? AND (span_level = 0 AND first_index = ? OR span_level > 0) AND ? BETWEEN first_index AND last_index AND via_unit = '' UNION SELECT leaf_index FROM rm_recall WHERE scope IN ('items', 'batch') AND target = ? AND ? BETWEEN first_index AND last_index",
                         ref,

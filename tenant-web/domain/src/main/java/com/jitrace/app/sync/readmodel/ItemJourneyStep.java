@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -55,14 +57,14 @@ public class ItemJourneyStep {
     @SuppressWarnings("NullAway.Init")
     protected ItemJourneyStep() {}
 
-    public ItemJourneyStep(Id id, String ref, int first, int last, String act, String author, String toParty) {
+    public ItemJourneyStep(Id id, BatchRef ref, int first, int last, String act, PartyId author, PartyId toParty) {
         this.id = id;
-        this.ref = ref;
+        this.ref = ref.value();
         this.firstIndex = first;
         this.lastIndex = last;
         this.act = act;
-        this.author = author;
-        this.toParty = toParty;
+        this.author = author.value();
+        this.toParty = toParty.value();
         this.country = "";
         this.region = "";
         this.opening = "";
@@ -94,8 +96,8 @@ public class ItemJourneyStep {
 
     private void keep(ItemState prior) {
         priorStatus = prior.status();
-        priorCustodian = prior.custodian();
-        priorAddressee = prior.addressee();
+        priorCustodian = prior.custodian().value();
+        priorAddressee = prior.addressee().value();
         priorPlace = prior.place();
         priorRegion = prior.region();
         priorUnit = prior.unit();
@@ -127,8 +129,8 @@ public class ItemJourneyStep {
         return id.part();
     }
 
-    String fromParty() {
-        return fromParty;
+    PartyId fromParty() {
+        return new PartyId(fromParty);
     }
 
     String ownerKey() {
@@ -138,7 +140,7 @@ public class ItemJourneyStep {
     public ItemState prior() {
         return new ItemState(
                 priorStatus,
-                new ItemState.Custody(priorCustodian, priorAddressee, priorPlace),
+                new ItemState.Custody(new PartyId(priorCustodian), new PartyId(priorAddressee), priorPlace),
                 priorRegion,
                 priorUnit,
                 priorLot);
@@ -173,8 +175,8 @@ public class ItemJourneyStep {
         return viaUnit;
     }
 
-    public String ref() {
-        return ref;
+    public BatchRef ref() {
+        return new BatchRef(ref);
     }
 
     public int first() {
@@ -190,19 +192,19 @@ public class ItemJourneyStep {
         return act;
     }
 
-    public String author() {
-        return author;
+    public PartyId author() {
+        return new PartyId(author);
     }
 
     /** Sets the custodian in whose place the brand shipped the items. */
-    public ItemJourneyStep inPlaceOf(String custodian) {
-        fromParty = custodian;
+    public ItemJourneyStep inPlaceOf(PartyId custodian) {
+        fromParty = custodian.value();
         return this;
     }
 
     /** Of a shipment, the party from which the items leave: its author, unless the brand took them back or handed them on. */
-    public String sender() {
-        return fromParty.isEmpty() ? author : fromParty;
+    public PartyId sender() {
+        return new PartyId(fromParty.isEmpty() ? author : fromParty);
     }
 
     /** Whether it is a shipment that the brand has ordered in the custodian's place. */
@@ -212,7 +214,7 @@ public class ItemJourneyStep {
 
     /** Whether it is a shipment to its own sender: between two sites, or of parts that a gate keeps out of the stock. */
     public boolean isToItself() {
-        return act.equals("ship") && sender().equals(toParty);
+        return act.equals("ship") && sender().value().equals(toParty);
     }
 
     /** Whether it is the receipt that the same signed batch has before this step. */
@@ -229,8 +231,8 @@ public class ItemJourneyStep {
                 && List.of(toParty, author).contains(before.priorCustodian);
     }
 
-    public String toParty() {
-        return toParty;
+    public PartyId toParty() {
+        return new PartyId(toParty);
     }
 
     /** When it happened as the author declares it, milliseconds since 1970, UTC; 0 = not declared. */

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -16,27 +18,27 @@ public class ItemPackingQueries {
     }
 
     /** The runs that are in a unit now. */
-    public List<ItemStateRun> packedRuns(String ref, int first, int last) {
+    public List<ItemStateRun> packedRuns(BatchRef ref, int first, int last) {
         return itemRunRepository.unmarkedWhere(packed(ref, first, last)).stream()
                 .map(ItemRun::run)
                 .toList();
     }
 
     /** The rows {@code id, inside} of the units of those runs. */
-    public static Sql presentUnits(String ref, int first, int last) {
+    public static Sql presentUnits(BatchRef ref, int first, int last) {
         return Sql.of(
                 "SELECT u.id, u.inside FROM rm_run r JOIN rm_unit u ON u.id = r.unit WHERE ?",
                 packed(ref, first, last));
     }
 
     /** The rows {@code leaf_index, entry, author, shipped_at, first_index, last_index, prior_unit, via_unit} of the shipments to a party. */
-    public static Sql shipmentsTo(String party, String ref, int first, int last) {
+    public static Sql shipmentsTo(PartyId party, BatchRef ref, int first, int last) {
         return Sql.of("""
                 SELECT leaf_index, entry, author, IF(captured_at > 0, captured_at, block_time) AS shipped_at, first_index, last_index, prior_unit, via_unit
                 FROM rm_event WHERE ref = ? AND act = 'ship' AND first_index <= ? AND last_index >= ? AND to_party = ?""", ref, last, first, party);
     }
 
-    private static Sql packed(String ref, int first, int last) {
+    private static Sql packed(BatchRef ref, int first, int last) {
         return Sql.of("r.ref = ? AND r.first_index <= ? AND r.last_index >= ? AND r.unit <> ''", ref, last, first);
     }
 }

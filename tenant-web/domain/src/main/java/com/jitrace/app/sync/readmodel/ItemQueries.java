@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
@@ -31,7 +33,7 @@ public class ItemQueries {
     }
 
     /** The rows of the {@link OpenedItem}s among some items of a batch. */
-    public static Sql opened(String ref, int first, int last) {
+    public static Sql opened(BatchRef ref, int first, int last) {
         return Sql.of(
                 "SELECT ref, item_index, opened_at, place, party, sold, sale_region FROM rm_opened WHERE ref = ? AND item_index BETWEEN ? AND ?",
                 ref,
@@ -39,12 +41,12 @@ public class ItemQueries {
                 last);
     }
 
-    public List<IndexSpan> itemsInLot(String ref, String lotId) {
+    public List<IndexSpan> itemsInLot(BatchRef ref, String lotId) {
         return Sql.of("SELECT first_index, last_index FROM rm_run WHERE ref = ? AND lot = ?", ref, lotId)
                 .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
-    public List<String> lotOf(String ref, int index) {
+    public List<String> lotOf(BatchRef ref, int index) {
         Sql lot = Sql.of(
                 "SELECT lot FROM rm_run WHERE ref = ? AND first_index <= ? ORDER BY first_index DESC LIMIT 1",
                 ref,
@@ -62,7 +64,7 @@ public class ItemQueries {
     }
 
     /** The runs that have some of these items and are on their way to these parties. */
-    public List<IndexSpan> onTheWayTo(List<String> parties, String ref, IndexSpan items) {
+    public List<IndexSpan> onTheWayTo(List<PartyId> parties, BatchRef ref, IndexSpan items) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND first_index <= ? AND last_index >= ? AND addressee IN (?)",
                         ref,
@@ -83,7 +85,7 @@ public class ItemQueries {
     }
 
     /** The condition that the lot whose id is in this column has items in one of these batches. */
-    public static Sql lotHasItemsIn(String lotColumn, List<String> refs) {
+    public static Sql lotHasItemsIn(String lotColumn, List<BatchRef> refs) {
         return Sql.of("EXISTS (SELECT 1 FROM rm_run r WHERE r.lot = " + lotColumn + " AND r.ref IN (?))", refs);
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
@@ -13,7 +14,7 @@ import org.hibernate.Session;
 @Dependent
 public class ItemRangeQueries {
     /** @param region where the items were last, or "" */
-    public record Range(String ref, IndexSpan items, String lot, boolean inStock, String region) {}
+    public record Range(BatchRef ref, IndexSpan items, String lot, boolean inStock, String region) {}
 
     private final Session session;
 
@@ -29,7 +30,7 @@ public class ItemRangeQueries {
                 lots)
                 .stream(session, row -> {
             consumer.accept(new Range(
-                    row.getString("ref"),
+                    new BatchRef(row.getString("ref")),
                     new IndexSpan(row.getInt("first_index"), row.getInt("last_index")),
                     row.getString("lot"),
                     row.getString("status").equals(ItemState.RELEASED),
@@ -39,15 +40,15 @@ public class ItemRangeQueries {
     }
 
     /** The organisation's own batches that have items in stock anywhere, newest first. */
-    public List<String> batchesInStock() {
+    public List<BatchRef> batchesInStock() {
         return Sql.of(
                         "SELECT ref FROM rm_batch WHERE ref IN (SELECT ref FROM rm_holding WHERE status = ?) ORDER BY leaf_index DESC",
                         ItemState.RELEASED)
-                .texts(session);
+                .ids(session, BatchRef::new);
     }
 
     /** The first rows of a batch's stock. */
-    public List<IndexSpan> inStock(String ref, int rowsMax) {
+    public List<IndexSpan> inStock(BatchRef ref, int rowsMax) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_run WHERE ref = ? AND status = ? ORDER BY first_index LIMIT ?",
                         ref,

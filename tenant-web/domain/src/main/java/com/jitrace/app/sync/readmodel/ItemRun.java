@@ -1,24 +1,25 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A run with its batch. */
-public record ItemRun(String ref, ItemStateRun run) {
+public record ItemRun(BatchRef ref, ItemStateRun run) {
     /** The export writes this table by runs, not by rows. */
     public static final String TABLE = "rm_run";
 
     /** As a row of its own, for exports and the digest; both depend on these names and their order. */
     public Map<String, Object> columns() {
         Map<String, Object> columns = new LinkedHashMap<>();
-        columns.put("ref", ref);
+        columns.put("ref", ref.value());
         columns.put("first_index", run.first());
         columns.put("last_index", run.last());
         columns.put("status", run.state().status());
-        columns.put("custodian", run.state().custodian());
-        columns.put("addressee", run.state().addressee());
+        columns.put("custodian", run.state().custodian().value());
+        columns.put("addressee", run.state().addressee().value());
         columns.put("region", run.state().region());
         columns.put("place", run.state().place());
         columns.put("unit", run.state().unit());

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class ItemRunBuffer {
     private final ItemRunTable table;
 
     private final ItemRunTableRepository itemRunTableRepository;
-    private final Map<String, Batch> batches = new TreeMap<>();
+    private final Map<BatchRef, Batch> batches = new TreeMap<>();
 
     ItemRunBuffer(ItemRunTableRepository itemRunTableRepository, ItemRunTable table) {
 
@@ -88,17 +89,17 @@ public final class ItemRunBuffer {
     public void preload(List<BatchItems> items) {
         preload(items.stream()
                 .collect(Collectors.groupingBy(
-                        BatchItems::batch,
+                        batchItems -> new BatchRef(batchItems.batch()),
                         Collectors.flatMapping(some -> ItemStateRun.spansOf(some).stream(), Collectors.toList()))));
     }
 
     /** @param spans in any order */
-    public void preload(String ref, List<IndexSpan> spans) {
+    public void preload(BatchRef ref, List<IndexSpan> spans) {
         preload(Map.of(ref, spans));
     }
 
-    private void preload(Map<String, List<IndexSpan>> spansByRef) {
-        Map<String, List<IndexSpan>> missing = new TreeMap<>();
+    private void preload(Map<BatchRef, List<IndexSpan>> spansByRef) {
+        Map<BatchRef, List<IndexSpan>> missing = new TreeMap<>();
         spansByRef.forEach((ref, spans) -> missing.put(
                 ref,
                 hulls(spans.stream()
@@ -135,12 +136,12 @@ public final class ItemRunBuffer {
     }
 
     /** The runs cut to the span, with {@link ItemState#UNTOLD} runs in the gaps. */
-    public List<ItemStateRun> within(String ref, IndexSpan span) {
+    public List<ItemStateRun> within(BatchRef ref, IndexSpan span) {
         return ItemStateRun.within(
                 StoredItemRun.unpack(loaded(ref, span).overlapping(span)), span.first(), span.last());
     }
 
-    public void change(String ref, IndexSpan span, UnaryOperator<ItemState> change) {
+    public void change(BatchRef ref, IndexSpan span, UnaryOperator<ItemState> change) {
         Batch batch = loaded(ref, span);
         List<StoredItemRun> before = batch.overlapping(withNeighbours(span));
         batch.replace(
@@ -148,7 +149,7 @@ public final class ItemRunBuffer {
                 StoredItemRun.pack(ref, ItemStateRun.change(StoredItemRun.unpack(before), List.of(span), change)));
     }
 
-    private Batch loaded(String ref, IndexSpan span) {
+    private Batch loaded(BatchRef ref, IndexSpan span) {
         Batch batch = batch(ref);
         if (!batch.has(withNeighbours(span))) {
             preload(ref, List.of(span));
@@ -156,7 +157,7 @@ public final class ItemRunBuffer {
         return batch;
     }
 
-    private Batch batch(String ref) {
+    private Batch batch(BatchRef ref) {
         return batches.computeIfAbsent(ref, unknown -> new Batch());
     }
 
@@ -183,7 +184,7 @@ public final class ItemRunBuffer {
     }
 
     private void mergeEnds() {
-        Map<String, List<IndexSpan>> ends = new TreeMap<>();
+        Map<BatchRef, List<IndexSpan>> ends = new TreeMap<>();
         batches.forEach((ref, batch) -> {
             if (!batch.unmergedEnds.isEmpty()) {
                 ends.put(ref, List.copyOf(batch.unmergedEnds));

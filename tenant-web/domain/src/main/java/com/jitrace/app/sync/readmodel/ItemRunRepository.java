@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
@@ -107,25 +109,26 @@ public class ItemRunRepository {
     }
 
     /** Whether the organisation has seen an entry about an item of the batch. */
-    public boolean knowsItemsOf(String ref) {
+    public boolean knowsItemsOf(BatchRef ref) {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM rm_run WHERE ref = ? AND status <> '')", ref)
                         .number(session)
                 == 1;
     }
 
-    public record StateInBatch(String ref, ItemState state) {}
+    public record StateInBatch(BatchRef ref, ItemState state) {}
 
     /** The states with these statuses that occur in the batches, without their units; some may come twice. */
-    public List<StateInBatch> states(List<String> refs, List<String> statuses) {
+    public List<StateInBatch> states(List<BatchRef> refs, List<String> statuses) {
         Sql query = Sql.of("""
                 SELECT DISTINCT ref, status, custodian, addressee, place, region, lot, sold_region, sold_bits <> 0 AS mixed FROM rm_run
                 WHERE ref IN (?) AND (status IN (?) OR sold_bits <> 0)""", refs, statuses);
         List<StateInBatch> states = new ArrayList<>();
         query.stream(session, row -> {
             ItemState state = stateWithoutUnit(row).withLot(row.getString("lot"));
-            states.add(new StateInBatch(row.getString("ref"), state));
+            states.add(new StateInBatch(new BatchRef(row.getString("ref")), state));
             if (row.getBoolean("mixed")) {
-                states.add(new StateInBatch(row.getString("ref"), state.soldIn(row.getString("sold_region"))));
+                states.add(new StateInBatch(
+                        new BatchRef(row.getString("ref")), state.soldIn(row.getString("sold_region"))));
             }
             return true;
         });
@@ -134,7 +137,7 @@ public class ItemRunRepository {
     }
 
     /** Counts these items by their states, without unit and lot. The database sums up, because a batch can have as many runs as items. */
-    public Map<ItemState, Long> countByState(String ref, IndexSpan items) {
+    public Map<ItemState, Long> countByState(BatchRef ref, IndexSpan items) {
         Sql query = Sql.of("""
                 SELECT status, custodian, addressee, place, region, sold_region, SUM(high - low + 1) AS items,
                   SUM(IF(sold_bits = 0, 0, BIT_COUNT((sold_bits >> low) << (63 - high + low)))) AS marked
@@ -153,13 +156,15 @@ public class ItemRunRepository {
     }
 
     private static ItemState stateWithoutUnit(ResultSet row) throws SQLException {
-        ItemState.Custody custody =
-                new ItemState.Custody(row.getString("custodian"), row.getString("addressee"), row.getString("place"));
+        ItemState.Custody custody = new ItemState.Custody(
+                new PartyId(row.getString("custodian")),
+                new PartyId(row.getString("addressee")),
+                row.getString("place"));
         return new ItemState(row.getString("status"), custody, row.getString("region"), "", "");
     }
 
     /** For each batch, the range from the first to the last item that a party holds, has sent or expects. */
-    public List<BatchItems> boundsAt(String party) {
+    public List<BatchItems> boundsAt(PartyId party) {
         return bounds(Sql.of(
                 "r.addressee = '' AND r.custodian = ? OR r.addressee > '' AND (r.custodian = ? OR r.addressee = ?)",
                 party,

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.BitSet;
 import java.util.OptionalInt;
 
@@ -18,13 +19,13 @@ public final class ItemRunStartHints {
     /** About 5 MB. */
     private static final int PAGES_MAX = 2_048;
 
-    private record PageKey(String ref, int number) {}
+    private record PageKey(BatchRef ref, int number) {}
 
     private final Cache<PageKey, BitSet> pages =
             Caffeine.newBuilder().maximumSize(PAGES_MAX).executor(Runnable::run).build();
 
     /** The nearest one at or before this item. */
-    public OptionalInt upTo(String ref, int index) {
+    public OptionalInt upTo(BatchRef ref, int index) {
         BitSet page = page(ref, index);
         synchronized (page) {
             int place = index % PAGE_ITEMS;
@@ -35,14 +36,14 @@ public final class ItemRunStartHints {
         }
     }
 
-    public void note(String ref, int index, boolean begins) {
+    public void note(BatchRef ref, int index, boolean begins) {
         BitSet page = page(ref, index);
         synchronized (page) {
             page.set(index % PAGE_ITEMS, begins);
         }
     }
 
-    private BitSet page(String ref, int index) {
+    private BitSet page(BatchRef ref, int index) {
         return pages.get(new PageKey(ref, index / PAGE_ITEMS), missing -> new BitSet());
     }
 }

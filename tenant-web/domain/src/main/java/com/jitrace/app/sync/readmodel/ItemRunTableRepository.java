@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.app.text.ItemNumberRange;
@@ -73,10 +75,10 @@ public class ItemRunTableRepository {
             case READ_MODEL ->
                 rows.add(
                         List.of(
-                                row.ref(),
+                                row.ref().value(),
                                 state.status(),
-                                state.custodian(),
-                                state.addressee(),
+                                state.custodian().value(),
+                                state.addressee().value(),
                                 state.place(),
                                 state.region(),
                                 state.unit(),
@@ -85,7 +87,11 @@ public class ItemRunTableRepository {
                         List.of(row.whole().first(), row.whole().last(), row.soldBits()));
             case ROUTING ->
                 rows.add(
-                        List.of(row.ref(), state.custodian(), state.addressee(), state.unit()),
+                        List.of(
+                                row.ref().value(),
+                                state.custodian().value(),
+                                state.addressee().value(),
+                                state.unit()),
                         List.of(row.whole().first(), row.whole().last()));
         }
     }
@@ -93,7 +99,7 @@ public class ItemRunTableRepository {
     void delete(ItemRunTable table, List<StoredItemRun> rows) {
         rows.forEach(row -> table.hints.note(row.ref(), row.whole().first(), false));
         for (int from = 0; from < rows.size(); from += SPANS_PER_QUERY_MAX) {
-            Map<String, List<Integer>> startsByRef = new LinkedHashMap<>();
+            Map<BatchRef, List<Integer>> startsByRef = new LinkedHashMap<>();
             rows.subList(from, Math.min(rows.size(), from + SPANS_PER_QUERY_MAX))
                     .forEach(row -> startsByRef
                             .computeIfAbsent(row.ref(), first -> new ArrayList<>())
@@ -117,7 +123,7 @@ public class ItemRunTableRepository {
      *
      * @param spansByRef each ascending and disjoint
      */
-    List<StoredItemRun> read(ItemRunTable table, Map<String, List<IndexSpan>> spansByRef) {
+    List<StoredItemRun> read(ItemRunTable table, Map<BatchRef, List<IndexSpan>> spansByRef) {
         List<StoredItemRun> rows = new ArrayList<>();
         List<ItemNumberRange> few = new ArrayList<>();
         spansByRef.forEach((ref, spans) -> {
@@ -134,7 +140,7 @@ public class ItemRunTableRepository {
     }
 
     /** The runs of those rows for one batch, ascending and each once. A run may go on beyond the rows that were read. */
-    List<ItemStateRun> read(ItemRunTable table, String ref, List<IndexSpan> spans) {
+    List<ItemStateRun> read(ItemRunTable table, BatchRef ref, List<IndexSpan> spans) {
         return StoredItemRun.unpack(read(table, Map.of(ref, spans)).stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(row -> row.whole().first()))
@@ -142,7 +148,7 @@ public class ItemRunTableRepository {
     }
 
     /** Where the last run begins that does not begin after this item; 0 if there is none. */
-    static Sql startUpTo(ItemRunTable table, String ref, int index) {
+    static Sql startUpTo(ItemRunTable table, BatchRef ref, int index) {
         return Sql.of(
                 "COALESCE((SELECT MAX(b.first_index) FROM " + table.table
                         + " b WHERE b.ref = ? AND b.first_index <= ?), 0)",
@@ -150,7 +156,7 @@ public class ItemRunTableRepository {
                 index);
     }
 
-    private Collection<StoredItemRun> readByHints(ItemRunTable table, String ref, List<ItemNumberRange> spans) {
+    private Collection<StoredItemRun> readByHints(ItemRunTable table, BatchRef ref, List<ItemNumberRange> spans) {
         Map<ItemNumberRange, Integer> hinted = new LinkedHashMap<>();
         spans.forEach(one -> table.hints.upTo(ref, one.first()).ifPresent(start -> hinted.put(one, start)));
         NavigableMap<Integer, StoredItemRun> rows = new TreeMap<>();
@@ -171,7 +177,7 @@ public class ItemRunTableRepository {
         return rows.values();
     }
 
-    private List<StoredItemRun> search(ItemRunTable table, String ref, List<ItemNumberRange> spans) {
+    private List<StoredItemRun> search(ItemRunTable table, BatchRef ref, List<ItemNumberRange> spans) {
         Function<List<ItemNumberRange>, List<?>> starts = some -> starts(table, some);
         if (spans.size() >= SCATTERED_SPANS_MIN) {
             // one range is cheaper than a look-up for each span, if it has few runs
@@ -205,7 +211,7 @@ public class ItemRunTableRepository {
     }
 
     private static Sql ranges(List<ItemNumberRange> spans, List<?> starts) {
-        Map<String, List<Sql>> byRef = new LinkedHashMap<>();
+        Map<BatchRef, List<Sql>> byRef = new LinkedHashMap<>();
         for (int i = 0; i < spans.size(); i++) {
             byRef.computeIfAbsent(spans.get(i).ref(), first -> new ArrayList<>())
                     .add(Sql.of(
@@ -243,7 +249,9 @@ public class ItemRunTableRepository {
         return switch (table) {
             case READ_MODEL -> {
                 ItemState.Custody custody = new ItemState.Custody(
-                        row.getString("custodian"), row.getString("addressee"), row.getString("place"));
+                        new PartyId(row.getString("custodian")),
+                        new PartyId(row.getString("addressee")),
+                        row.getString("place"));
                 ItemState state = new ItemState(
                         row.getString("status"),
                         custody,
@@ -251,14 +259,17 @@ public class ItemRunTableRepository {
                         row.getString("unit"),
                         row.getString("lot"));
                 yield new StoredItemRun(
-                        row.getString("ref"), run(row, state), row.getLong("sold_bits"), row.getString("sold_region"));
+                        new BatchRef(row.getString("ref")),
+                        run(row, state),
+                        row.getLong("sold_bits"),
+                        row.getString("sold_region"));
             }
             case ROUTING -> {
                 ItemState state = ItemState.UNTOLD
-                        .withCustodian(row.getString("custodian"))
-                        .withAddressee(row.getString("addressee"))
+                        .withCustodian(new PartyId(row.getString("custodian")))
+                        .withAddressee(new PartyId(row.getString("addressee")))
                         .withUnit(row.getString("unit"));
-                yield new StoredItemRun(row.getString("ref"), run(row, state));
+                yield new StoredItemRun(new BatchRef(row.getString("ref")), run(row, state));
             }
         };
     }

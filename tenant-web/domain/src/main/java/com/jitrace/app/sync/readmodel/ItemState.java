@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
+
 /**
  * The state of an item on the chain, as far as this organisation may see it. A packed item has the custody of its outermost unit.
  *
@@ -16,11 +18,11 @@ public record ItemState(String status, Custody custody, String region, String un
      * @param addressee party id to which it was shipped and which has not received it yet, or ""
      * @param place ISO 3166-2 region where it was last received or released, or ""
      */
-    public record Custody(String custodian, String addressee, String place) {
-        public static final Custody NOBODYS = new Custody("", "", "");
+    public record Custody(PartyId custodian, PartyId addressee, String place) {
+        public static final Custody NOBODYS = new Custody(PartyId.NONE, PartyId.NONE, "");
 
         /** The party that has the goods or is to receive them. */
-        public String holder() {
+        public PartyId holder() {
             return addressee.isEmpty() ? custodian : addressee;
         }
     }
@@ -36,11 +38,11 @@ public record ItemState(String status, Custody custody, String region, String un
     /** Built into another item. */
     public static final String CONSUMED = "consumed";
 
-    public String custodian() {
+    public PartyId custodian() {
         return custody.custodian();
     }
 
-    public String addressee() {
+    public PartyId addressee() {
         return custody.addressee();
     }
 
@@ -56,11 +58,11 @@ public record ItemState(String status, Custody custody, String region, String un
         return new ItemState(status, held, region, unit, lot);
     }
 
-    public ItemState withCustodian(String party) {
+    public ItemState withCustodian(PartyId party) {
         return withCustody(new Custody(party, addressee(), place()));
     }
 
-    public ItemState withAddressee(String party) {
+    public ItemState withAddressee(PartyId party) {
         return withCustody(new Custody(custodian(), party, place()));
     }
 
@@ -88,7 +90,7 @@ public record ItemState(String status, Custody custody, String region, String un
 
     /** The state before an entry, for a correction. An item that the entry took out of a unit stays out of it, with its present custodian and no addressee. */
     public ItemState asBefore(ItemState prior) {
-        Custody back = prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), "", prior.place());
+        Custody back = prior.unit.isEmpty() ? prior.custody : new Custody(custodian(), PartyId.NONE, prior.place());
         return new ItemState(prior.status, back, prior.region, unit, prior.lot);
     }
 }

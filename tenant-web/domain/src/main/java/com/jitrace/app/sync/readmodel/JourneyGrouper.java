@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -46,7 +47,7 @@ public class JourneyGrouper {
      * @param spans ascending and disjoint
      * @param cuts further indices at which a group must begin
      */
-    public List<SharedJourney> of(String ref, List<IndexSpan> spans, Set<Integer> cuts) {
+    public List<SharedJourney> of(BatchRef ref, List<IndexSpan> spans, Set<Integer> cuts) {
         return read(ref, spans, cuts, Long.MAX_VALUE);
     }
 
@@ -96,7 +97,7 @@ public class JourneyGrouper {
                         && journey.events().getLast().id().equals(step.id()));
     }
 
-    private List<SharedJourney> read(String ref, List<IndexSpan> spans, Set<Integer> cuts, long leafMax) {
+    private List<SharedJourney> read(BatchRef ref, List<IndexSpan> spans, Set<Integer> cuts, long leafMax) {
         List<SharedJourney> all = new ArrayList<>();
         for (int from = 0; from < spans.size(); from += SPANS_PER_QUERY_MAX) {
             List<IndexSpan> some = spans.subList(from, Math.min(spans.size(), from + SPANS_PER_QUERY_MAX));
@@ -106,7 +107,7 @@ public class JourneyGrouper {
     }
 
     private List<SharedJourney> divide(
-            String ref, List<IndexSpan> spans, Set<Integer> cuts, List<ItemJourneyStep> events) {
+            BatchRef ref, List<IndexSpan> spans, Set<Integer> cuts, List<ItemJourneyStep> events) {
         NavigableSet<Integer> starts = new TreeSet<>(cuts);
         events.forEach(event -> starts.addAll(List.of(event.first(), event.last() + 1)));
         spans.forEach(span -> starts.addAll(List.of(span.first(), span.last() + 1)));

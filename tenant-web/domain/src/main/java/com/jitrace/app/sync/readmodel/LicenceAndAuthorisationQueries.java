@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -31,13 +33,13 @@ public class LicenceAndAuthorisationQueries {
     }
 
     /** The same for an authorisation that covers a product. */
-    public static Sql isAuthorisedFor(Sql party, String productId, long now) {
+    public static Sql isAuthorisedFor(Sql party, ProductId productId, long now) {
         return hasAuthorisation(
                 party,
                 Sql.of(
                         "? BETWEEN held.from_time AND held.until_time AND (held.products = '*' OR held.products LIKE ?)",
                         now,
-                        Sql.containing(productId)));
+                        Sql.containing(productId.value())));
     }
 
     /** The same for an authorisation that is in force or begins later. */
@@ -77,9 +79,9 @@ public class LicenceAndAuthorisationQueries {
         return Optional.ofNullable(session.find(CertifiedLicence.class, id));
     }
 
-    public Map<String, Long> lastLicenceEndByBrand() {
+    public Map<PartyId, Long> lastLicenceEndByBrand() {
         Sql ends = Sql.of("SELECT brand, MAX(until_time) FROM rm_licence GROUP BY brand");
-        return ends.sums(session);
+        return ends.sumsBy(session, PartyId::new);
     }
 
     public Optional<CertifiedAuthorisation> findAuthorisation(String id) {

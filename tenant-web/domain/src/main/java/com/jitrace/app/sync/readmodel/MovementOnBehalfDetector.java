@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import java.util.List;
 
 /**
@@ -25,22 +26,22 @@ public record MovementOnBehalfDetector(List<ItemJourneyStep> way) {
     }
 
     /** The partner for which the brand recorded the item's sale; "" if the item has moved since, or its seller recorded the sale. */
-    public String reportedSeller() {
+    public PartyId reportedSeller() {
         for (int at = way.size() - 1; at >= 0; at--) {
             if (ItemJourneyStep.CORRECTABLE_ACTS.contains(way.get(at).act())) {
-                return way.get(at).act().equals("sell") ? partner(at) : "";
+                return way.get(at).act().equals("sell") ? partner(at) : PartyId.NONE;
             }
         }
-        return "";
+        return PartyId.NONE;
     }
 
     /** The partner for which the brand recorded this event, or "". */
-    public String partner(int at) {
+    public PartyId partner(int at) {
         int order = orderOf(at);
         ItemJourneyStep first = way.get(order < 0 ? at : order);
         boolean handedOn =
                 !first.fromParty().isEmpty() && !first.toParty().equals(first.author()) && !isRestoration(at);
-        return order >= 0 || handedOn ? first.prior().custody().holder() : "";
+        return order >= 0 || handedOn ? first.prior().custody().holder() : PartyId.NONE;
     }
 
     /** The index of the brand's order to itself that this later event belongs to, or -1. */

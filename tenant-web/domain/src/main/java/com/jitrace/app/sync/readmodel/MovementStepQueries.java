@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
@@ -13,15 +15,15 @@ import org.hibernate.Session;
 /** Finds the recorded steps by which goods have moved, for the rules and papers of further movements. */
 @Dependent
 public class MovementStepQueries {
-    public record Return(String ref, int firstIndex, int lastIndex, long capturedAt) {}
+    public record Return(BatchRef ref, int firstIndex, int lastIndex, long capturedAt) {}
 
     /** What one entry did with items of a batch. */
     public record MovedBatch(
             long blockTime,
             String act,
             String author,
-            String toParty,
-            String ref,
+            PartyId toParty,
+            BatchRef ref,
             String region,
             long items,
             long leafIndex) {}
@@ -47,12 +49,12 @@ public class MovementStepQueries {
     }
 
     /** The steps after a log index that can end a shipment of some of these items. */
-    public List<ItemJourneyStep> endingShipments(String ref, IndexSpan items, long afterLeaf) {
+    public List<ItemJourneyStep> endingShipments(BatchRef ref, IndexSpan items, long afterLeaf) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " and e.id.leafIndex > :leaf and e.act in ('receive', 'correct', 'cancel', 'destroy')",
                         ItemJourneyStep.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .setParameter("leaf", afterLeaf)
@@ -60,7 +62,7 @@ public class MovementStepQueries {
     }
 
     /** The items of these parties' receipts since a time, if a receipt has some of the given items. */
-    public List<IndexSpan> receivedBy(List<String> parties, String ref, IndexSpan items, long since) {
+    public List<IndexSpan> receivedBy(List<PartyId> parties, BatchRef ref, IndexSpan items, long since) {
         return Sql.of(
                         "SELECT first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act = 'receive' AND author IN (?) AND block_time >= ?",
@@ -72,7 +74,7 @@ public class MovementStepQueries {
                 .list(session, row -> new IndexSpan(row.getInt("first_index"), row.getInt("last_index")));
     }
 
-    public List<Return> returnsCapturedAfter(Set<String> refs, long time) {
+    public List<Return> returnsCapturedAfter(Set<BatchRef> refs, long time) {
         return Sql.of(
                         "SELECT ref, first_index, last_index, captured_at FROM rm_event WHERE ref IN (?) AND act = 'return' AND captured_at > ?",
                         refs,
@@ -81,10 +83,10 @@ public class MovementStepQueries {
     }
 
     /** A party got these items. */
-    public record Custody(String author, int firstIndex, int lastIndex) {}
+    public record Custody(PartyId author, int firstIndex, int lastIndex) {}
 
     /** Each time that one of these parties got some of these items, oldest first. */
-    public List<Custody> custody(String ref, IndexSpan items, List<String> parties) {
+    public List<Custody> custody(BatchRef ref, IndexSpan items, List<PartyId> parties) {
         return Sql.of(
                         "SELECT author, first_index, last_index FROM rm_event WHERE ref = ? AND first_index <= ? AND last_index >= ?"
                                 + " AND act IN ('commission', 'release', 'receive') AND author IN (?) ORDER BY leaf_index",
@@ -96,7 +98,7 @@ public class MovementStepQueries {
     }
 
     /** The indices of those items that a buyer has registered and not given up. */
-    public List<Integer> ownedAmong(String ref, IndexSpan items) {
+    public List<Integer> ownedAmong(BatchRef ref, IndexSpan items) {
         return Sql.of(
                         "SELECT first_index FROM rm_event WHERE ref = ? AND act IN ('claim', 'renounce', 'void') AND first_index BETWEEN ? AND ?"
                                 + " GROUP BY first_index HAVING SUM(act = 'claim') > SUM(act <> 'claim')",
@@ -122,23 +124,23 @@ public class MovementStepQueries {
     }
 
     /** The region of a party's last receipt that names one. */
-    public Optional<String> lastRegionOfReceipt(String party) {
+    public Optional<String> lastRegionOfReceipt(PartyId party) {
         return session.createQuery(
                         "select e.region from ItemJourneyStep e where e.author = :party and e.act = 'receive'"
                                 + " and e.region <> '' order by e.id.leafIndex desc",
                         String.class)
-                .setParameter("party", party)
+                .setParameter("party", Sql.ascii(party))
                 .setMaxResults(1)
                 .uniqueResultOptional();
     }
 
     /** The shipments of some of these items, newest first. */
-    public List<ItemJourneyStep> shipmentsOf(String ref, IndexSpan items) {
+    public List<ItemJourneyStep> shipmentsOf(BatchRef ref, IndexSpan items) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.act = 'ship' and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex desc, e.id.part",
                         ItemJourneyStep.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .list();
@@ -150,10 +152,10 @@ public class MovementStepQueries {
      * @param toParty "" if the items came back, or their shipment was taken back
      * @param happenedAt milliseconds since 1970
      */
-    public record Departure(int firstIndex, int lastIndex, String toParty, String entry, long happenedAt) {}
+    public record Departure(int firstIndex, int lastIndex, PartyId toParty, String entry, long happenedAt) {}
 
     /** The departures of these items, and of others near them, from the organisation that has these parties; newest first. */
-    public List<Departure> departures(String ref, BitSet items, List<String> parties) {
+    public List<Departure> departures(BatchRef ref, BitSet items, List<PartyId> parties) {
         return Sql.of(
                         """
                 SELECT first_index, last_index, IF(act = 'ship', to_party, '') AS to_party, entry,

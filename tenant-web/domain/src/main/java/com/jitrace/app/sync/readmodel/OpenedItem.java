@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+
 /**
  * An item whose hidden code was used.
  *
@@ -10,7 +13,7 @@ package com.jitrace.app.sync.readmodel;
  * @param saleRegion of that sale, or ""
  */
 public record OpenedItem(
-        String ref, int itemIndex, long openedAt, String place, String party, boolean sold, String saleRegion) {
+        BatchRef ref, int itemIndex, long openedAt, String place, PartyId party, boolean sold, String saleRegion) {
     /** The kind of the observation by which a brand records an opening. */
     public static final String OBSERVATION = "opened";
 

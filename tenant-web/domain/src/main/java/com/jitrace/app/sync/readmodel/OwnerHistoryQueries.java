@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.enterprise.context.Dependent;
@@ -47,7 +48,7 @@ public class OwnerHistoryQueries {
     }
 
     /** Counts the wanted ones among these batches' items that have an owner, without holding them in memory. */
-    public long countOwned(Collection<String> refs, Predicate<ItemReference> wanted) {
+    public long countOwned(Collection<BatchRef> refs, Predicate<ItemReference> wanted) {
         long[] count = {0};
         Sql.of("""
                 SELECT ref, first_index FROM rm_event WHERE ref IN (?) AND act IN ('claim', ?)
@@ -59,7 +60,7 @@ public class OwnerHistoryQueries {
     }
 
     /** The places in the log, between two of them, at which ownerships of a batch's items began that have ended since. */
-    public List<Long> endedOwnerships(String ref, long firstLeaf, long lastLeaf) {
+    public List<Long> endedOwnerships(BatchRef ref, long firstLeaf, long lastLeaf) {
         return ownerships(
                 ref,
                 firstLeaf,
@@ -71,7 +72,7 @@ public class OwnerHistoryQueries {
     }
 
     /** The same for all ownerships of the items that are reported stolen. */
-    public List<Long> ownershipsOfStolenItems(String ref, long firstLeaf, long lastLeaf) {
+    public List<Long> ownershipsOfStolenItems(BatchRef ref, long firstLeaf, long lastLeaf) {
         return ownerships(
                 ref,
                 firstLeaf,
@@ -80,7 +81,7 @@ public class OwnerHistoryQueries {
                         + " AND n.act IN ('stolen', 'found', 'void') ORDER BY n.leaf_index DESC LIMIT 1)"));
     }
 
-    private List<Long> ownerships(String ref, long firstLeaf, long lastLeaf, Sql condition) {
+    private List<Long> ownerships(BatchRef ref, long firstLeaf, long lastLeaf, Sql condition) {
         return Sql.of(
                         "SELECT e.leaf_index FROM rm_event e WHERE e.ref = ? AND e.act IN (?) AND e.leaf_index BETWEEN ? AND ? AND ?",
                         ref,

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
@@ -23,9 +24,9 @@ public class PackedUnit {
     @SuppressWarnings("NullAway.Init")
     protected PackedUnit() {}
 
-    public PackedUnit(String id, String custodian) {
+    public PackedUnit(String id, PartyId custodian) {
         this.id = id;
-        this.custodian = custodian;
+        this.custodian = custodian.value();
         this.addressee = "";
         this.inside = "";
         this.place = "";
@@ -36,7 +37,7 @@ public class PackedUnit {
     }
 
     public ItemState.Custody custody() {
-        return new ItemState.Custody(custodian, addressee, place);
+        return new ItemState.Custody(new PartyId(custodian), new PartyId(addressee), place);
     }
 
     /** The unit that directly contains it, or "". */
@@ -50,8 +51,8 @@ public class PackedUnit {
     }
 
     public void heldAs(ItemState.Custody custody) {
-        custodian = custody.custodian();
-        addressee = custody.addressee();
+        custodian = custody.custodian().value();
+        addressee = custody.addressee().value();
         place = custody.place();
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -11,9 +13,9 @@ import org.hibernate.Session;
 public class PartOriginQueries {
 
     /** An entry that commissioned or released the items first…last; its time is in milliseconds since 1970. */
-    public record Making(int first, int last, String author, String act, String region, long time) {
+    public record Making(int first, int last, PartyId author, String act, String region, long time) {
         /** The entry's place is that of its signer. */
-        public Making by(String maker) {
+        public Making by(PartyId maker) {
             return new Making(first, last, maker, act, "", time);
         }
     }
@@ -26,7 +28,7 @@ public class PartOriginQueries {
     }
 
     /** Those that overlap these items, in the order of the log. */
-    public List<Making> makings(String ref, int first, int last) {
+    public List<Making> makings(BatchRef ref, int first, int last) {
         return Sql.of(
                         "SELECT first_index AS first, last_index AS last, author, act, region, block_time AS time FROM rm_event"
                                 + " WHERE ref = ? AND act IN ('commission', 'release') AND first_index <= ? AND last_index >= ? ORDER BY leaf_index",
@@ -43,7 +45,7 @@ public class PartOriginQueries {
     }
 
     /** The production lots of these items; "" stands for those without one. */
-    public List<String> lotsOf(String ref, int first, int last) {
+    public List<String> lotsOf(BatchRef ref, int first, int last) {
         return Sql.of(
                         "SELECT DISTINCT lot FROM rm_run WHERE ref = ? AND first_index BETWEEN (SELECT MAX(first_index) FROM rm_run WHERE ref = ? AND first_index <= ?) AND ?",
                         ref,
@@ -54,7 +56,7 @@ public class PartOriginQueries {
     }
 
     /** A subquery for the ids of the units in which an item was shipped; "" for a shipment without one. */
-    public static Sql shippingUnitsOf(String ref, int index) {
+    public static Sql shippingUnitsOf(BatchRef ref, int index) {
         return Sql.of(
                 "SELECT via_unit FROM rm_event WHERE ref = ? AND act = 'ship' AND ? BETWEEN first_index AND last_index",
                 ref,

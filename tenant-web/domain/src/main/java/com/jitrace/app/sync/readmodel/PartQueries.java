@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
@@ -30,17 +33,17 @@ public class PartQueries {
     }
 
     /** Every part that is or was in an item, in the order of the log; at most {@code rowsMax} rows. */
-    public List<InstalledPartRange> partsOf(String ref, int index, int rowsMax) {
+    public List<InstalledPartRange> partsOf(BatchRef ref, int index, int rowsMax) {
         return partsOf(ref, new IndexSpan(index, index), rowsMax);
     }
 
     /** The same for a range of items, item by item. */
-    public List<InstalledPartRange> partsOf(String ref, IndexSpan items, int rowsMax) {
+    public List<InstalledPartRange> partsOf(BatchRef ref, IndexSpan items, int rowsMax) {
         return session.createQuery(
                         "from InstalledPartRange p where p.parentRef = :ref and p.parentIndex between :first and :last"
                                 + " order by p.parentIndex, p.id.leafIndex, p.id.partRef, p.id.partFirst",
                         InstalledPartRange.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .setMaxResults(rowsMax)
@@ -51,12 +54,12 @@ public class PartQueries {
      * Every item into which the parts are or were built, in the order of the parts' indices; at most {@code rowsMax} rows. A part is in one item at
      * a time. So, of the rows that begin before the first part, only those already taken out and the last one still inside can contain it.
      */
-    public List<InstalledPartRange> usesOf(String ref, IndexSpan parts, int rowsMax) {
+    public List<InstalledPartRange> usesOf(BatchRef ref, IndexSpan parts, int rowsMax) {
         List<InstalledPartRange> uses = new ArrayList<>(session.createQuery(
                         "from InstalledPartRange p where p.id.partRef = :ref and p.outLeaf > 0 and p.id.partFirst < :first"
                                 + " and p.partLast >= :first order by p.id.partFirst, p.id.leafIndex",
                         InstalledPartRange.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", parts.first())
                 .setMaxResults(rowsMax)
                 .list());
@@ -65,7 +68,7 @@ public class PartQueries {
                         "from InstalledPartRange p where p.id.partRef = :ref and p.id.partFirst between :first and :last"
                                 + " order by p.id.partFirst",
                         InstalledPartRange.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", parts.first())
                 .setParameter("last", parts.last())
                 .setMaxResults(rowsMax)
@@ -74,12 +77,12 @@ public class PartQueries {
     }
 
     /** The row of parts still inside an item that begins before the index and contains it. */
-    private Optional<InstalledPartRange> lastBefore(String ref, int index) {
+    private Optional<InstalledPartRange> lastBefore(BatchRef ref, int index) {
         return session.createQuery(
                         "from InstalledPartRange p where p.id.partRef = :ref and p.outLeaf = 0 and p.id.partFirst < :index"
                                 + " order by p.id.partFirst desc",
                         InstalledPartRange.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("index", index)
                 .setMaxResults(1)
                 .uniqueResultOptional()
@@ -89,11 +92,11 @@ public class PartQueries {
     /** Receives the first and last index of the parts in a row, and the item that contains them. */
     @FunctionalInterface
     public interface Bond {
-        void is(int first, int last, String parentRef, int parentIndex);
+        void is(int first, int last, BatchRef parentRef, int parentIndex);
     }
 
     /** Reads the items that now contain one of these parts, or a range of parts near them; without entities, for sums over many rows. */
-    public void insideNow(String ref, BitSet parts, Bond bond) {
+    public void insideNow(BatchRef ref, BitSet parts, Bond bond) {
         Sql query = Sql.of(
                 """
                 SELECT part_first, part_last, parent_ref, parent_index FROM rm_part FORCE INDEX (rm_part_inside)
@@ -103,22 +106,22 @@ public class PartQueries {
             bond.is(
                     row.getInt("part_first"),
                     row.getInt("part_last"),
-                    row.getString("parent_ref"),
+                    new BatchRef(row.getString("parent_ref")),
                     row.getInt("parent_index"));
             return true;
         });
     }
 
     /** Parts first…last of a batch that are in the item with this index. */
-    public record CodedContent(int item, String ref, int first, int last) {}
+    public record CodedContent(int item, BatchRef ref, int first, int last) {}
 
     /** Pieces without codes that are in the item with this index. */
-    public record CountedContent(int item, String product, String lot) {}
+    public record CountedContent(int item, ProductId product, String lot) {}
 
     /** Parts first…last that are in some item, and the party that built them in. */
-    public record Fitting(int first, int last, String party) {}
+    public record Fitting(int first, int last, PartyId party) {}
 
-    public List<CodedContent> codedContents(String ref, IndexSpan items) {
+    public List<CodedContent> codedContents(BatchRef ref, IndexSpan items) {
         return Sql.of(
                         "SELECT parent_index, part_ref, part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index BETWEEN ? AND ? AND out_leaf = 0",
                         ref,
@@ -128,12 +131,12 @@ public class PartQueries {
                         session,
                         row -> new CodedContent(
                                 row.getInt("parent_index"),
-                                row.getString("part_ref"),
+                                new BatchRef(row.getString("part_ref")),
                                 row.getInt("part_first"),
                                 row.getInt("part_last")));
     }
 
-    public List<CountedContent> countedContents(String ref, IndexSpan items) {
+    public List<CountedContent> countedContents(BatchRef ref, IndexSpan items) {
         return Sql.of(
                         "SELECT CAST(SUBSTRING(s.holder, 7) AS SIGNED) AS item, l.product_id, s.lot FROM rm_stock s JOIN rm_lot l ON l.id = s.lot"
                                 + " WHERE s.holder LIKE ? AND CAST(SUBSTRING(s.holder, 7) AS SIGNED) BETWEEN ? AND ?",
@@ -143,7 +146,7 @@ public class PartQueries {
                 .list(
                         session,
                         row -> new CountedContent(
-                                row.getInt("item"), row.getString("product_id"), row.getString("lot")));
+                                row.getInt("item"), new ProductId(row.getString("product_id")), row.getString("lot")));
     }
 
     /** The items that contain counted pieces of these lots, or of these products. */
@@ -155,7 +158,7 @@ public class PartQueries {
     }
 
     /** Those that overlap these parts. */
-    public List<Fitting> fittings(String ref, IndexSpan parts) {
+    public List<Fitting> fittings(BatchRef ref, IndexSpan parts) {
         return Sql.of(
                         "SELECT part_first, part_last, in_author FROM rm_part WHERE part_ref = ? AND out_leaf = 0 AND part_first <= ? AND part_last >= ?",
                         ref,
@@ -164,14 +167,16 @@ public class PartQueries {
                 .list(
                         session,
                         row -> new Fitting(
-                                row.getInt("part_first"), row.getInt("part_last"), row.getString("in_author")));
+                                row.getInt("part_first"),
+                                row.getInt("part_last"),
+                                new PartyId(row.getString("in_author"))));
     }
 
     /** The same query as {@link #hasContents}, for a cache. */
     public static final QueryCache.Query<Boolean> HAS_CONTENTS = new QueryCache.Query<>("rm_part", "rm_stock");
 
     /** Whether anything was built into an item of this batch. */
-    public boolean hasContents(String ref) {
+    public boolean hasContents(BatchRef ref) {
         return Sql.of(
                                 "SELECT EXISTS (SELECT 1 FROM rm_part WHERE parent_ref = ?) OR EXISTS (SELECT 1 FROM rm_stock WHERE holder LIKE ?)",
                                 ref,
@@ -188,7 +193,7 @@ public class PartQueries {
             """;
 
     /** The indices of a batch's parts that were taken out of a sold item, as far as they are near these. */
-    public BitSet used(String ref, IndexSpan parts) {
+    public BitSet used(BatchRef ref, IndexSpan parts) {
         BitSet used = new BitSet();
         Sql.of(
                         "SELECT u.part_first, u.part_last " + USED_PARTS
@@ -208,7 +213,7 @@ public class PartQueries {
      * Counted pieces that were built into neighbouring items, in the order of the log; considers the first 1,000 items and returns at most {@code
      * rowsMax} rows.
      */
-    public List<CountedPartsMovement> countedInto(String ref, IndexSpan items, int rowsMax) {
+    public List<CountedPartsMovement> countedInto(BatchRef ref, IndexSpan items, int rowsMax) {
         List<String> names = IntStream.rangeClosed(items.first(), items.last())
                 .limit(COUNTED_ITEMS_MAX)
                 .mapToObj(index -> ref + "/" + index)
@@ -222,15 +227,15 @@ public class PartQueries {
     }
 
     /** Parts of a batch that are in an item at present. */
-    public List<InstalledPartRange> inside(String ref, IndexSpan parts, String parentRef, int parentIndex) {
+    public List<InstalledPartRange> inside(BatchRef ref, IndexSpan parts, BatchRef parentRef, int parentIndex) {
         return session.createQuery(
                         "from InstalledPartRange p where p.parentRef = :parent and p.parentIndex = :index and p.id.partRef = :ref"
                                 + " and p.outLeaf = 0 and p.id.partFirst <= :last and p.partLast >= :first"
                                 + " order by p.id.partFirst",
                         InstalledPartRange.class)
-                .setParameter("parent", parentRef)
+                .setParameter("parent", Sql.ascii(parentRef))
                 .setParameter("index", parentIndex)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", parts.first())
                 .setParameter("last", parts.last())
                 .list();
@@ -318,7 +323,7 @@ public class PartQueries {
                 bit);
     }
 
-    public List<IndexSpan> partsFromBatch(String itemRef, int index, String ref) {
+    public List<IndexSpan> partsFromBatch(BatchRef itemRef, int index, BatchRef ref) {
         return Sql.of(
                         "SELECT part_first, part_last FROM rm_part WHERE parent_ref = ? AND parent_index = ? AND part_ref = ? AND out_leaf = 0",
                         itemRef,

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -34,7 +36,7 @@ public class PartnerStockQueries {
      *
      * @param ref a batch, or "" for all
      */
-    public static Sql runsExpectedBy(String party, String ref) {
+    public static Sql runsExpectedBy(PartyId party, BatchRef ref) {
         return Sql.of("""
                 SELECT r.ref, r.first_index, r.last_index, h.custodian, h.addressee, h.place, h.items, h.since, h.due FROM rm_holding h
                 JOIN rm_run r ON r.ref = h.ref AND r.custodian = h.custodian AND r.addressee = h.addressee AND r.place = h.place AND r.status = h.status
@@ -42,29 +44,29 @@ public class PartnerStockQueries {
     }
 
     /** The number of items that are neither sold nor opened, by the party that has or expects them. */
-    public Map<String, Long> itemsByHolder() {
+    public Map<PartyId, Long> itemsByHolder() {
         return byHolder("items - opened", Sql.of("TRUE"));
     }
 
     /** The same for some parties. */
-    public Map<String, Long> itemsHeldBy(Collection<String> parties) {
+    public Map<PartyId, Long> itemsHeldBy(Collection<PartyId> parties) {
         return byHolder("items - opened", isHeldBy(parties));
     }
 
     /** The opened items that are still with these parties on record. */
-    public Map<String, Long> openedHeldBy(Collection<String> parties) {
+    public Map<PartyId, Long> openedHeldBy(Collection<PartyId> parties) {
         return byHolder("opened", isHeldBy(parties));
     }
 
-    private static Sql isHeldBy(Collection<String> parties) {
+    private static Sql isHeldBy(Collection<PartyId> parties) {
         return Sql.of("addressee IN (?) OR addressee = '' AND custodian IN (?)", parties, parties);
     }
 
-    private Map<String, Long> byHolder(String items, Sql condition) {
+    private Map<PartyId, Long> byHolder(String items, Sql condition) {
         return Sql.of(
                         "SELECT IF(addressee = '', custodian, addressee), SUM(" + items
                                 + ") FROM rm_holding WHERE status = 'released' AND (?) GROUP BY 1",
                         condition)
-                .sums(session);
+                .sumsBy(session, PartyId::new);
     }
 }

@@ -1,5 +1,8 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.feature.FeatureUsageProbe;
 import com.jitrace.app.organisation.feature.OptionalBrandFeature;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
@@ -69,19 +72,19 @@ public class ReadModelQueries {
         return Optional.ofNullable(session.find(CertifiedParty.class, id));
     }
 
-    public Optional<CertifiedProduct> product(String id) {
-        return Optional.ofNullable(session.find(CertifiedProduct.class, id));
+    public Optional<CertifiedProduct> product(ProductId id) {
+        return Optional.ofNullable(session.find(CertifiedProduct.class, Sql.ascii(id)));
     }
 
-    public Optional<CertifiedBatch> batch(String ref) {
-        return Optional.ofNullable(session.find(CertifiedBatch.class, ref));
+    public Optional<CertifiedBatch> batch(BatchRef ref) {
+        return Optional.ofNullable(session.find(CertifiedBatch.class, Sql.ascii(ref)));
     }
 
     /** The batches of a product, ascending. */
-    public List<CertifiedBatch> batchesOf(String product) {
+    public List<CertifiedBatch> batchesOf(ProductId product) {
         return session.createQuery(
                         "from CertifiedBatch b where b.productId = :product order by b.leafIndex", CertifiedBatch.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .list();
     }
 
@@ -98,8 +101,8 @@ public class ReadModelQueries {
     /** Without those under which the organisation works for other brands, or that it has passed on for them. */
     public List<CertifiedAuthorisation> authorisationsForOwnGoods() {
         List<CertifiedAuthorisation> all = authorisations();
-        Set<String> own = organisationKeyRepository.parties();
-        Set<String> forOthers = all.stream()
+        Set<PartyId> own = organisationKeyRepository.parties();
+        Set<PartyId> forOthers = all.stream()
                 .map(CertifiedAuthorisation::toParty)
                 .filter(own::contains)
                 .collect(Collectors.toSet());
@@ -109,10 +112,10 @@ public class ReadModelQueries {
     }
 
     /** Those that one party was given. */
-    public List<CertifiedAuthorisation> authorisationsOf(String party) {
+    public List<CertifiedAuthorisation> authorisationsOf(PartyId party) {
         return session.createQuery(
                         "from CertifiedAuthorisation a where a.toParty = :party", CertifiedAuthorisation.class)
-                .setParameter("party", party)
+                .setParameter("party", Sql.ascii(party))
                 .list();
     }
 
@@ -153,7 +156,7 @@ public class ReadModelQueries {
     }
 
     /** The runs of a batch that overlap first…last, ascending. */
-    public List<ItemStateRun> runs(String ref, int first, int last) {
+    public List<ItemStateRun> runs(BatchRef ref, int first, int last) {
         return itemRunTableRepository.read(ItemRunTable.READ_MODEL, ref, List.of(new IndexSpan(first, last))).stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
@@ -162,11 +165,11 @@ public class ReadModelQueries {
     /** Receives a run's first and last index, its status, its custodian and its addressee. */
     @FunctionalInterface
     public interface Standing {
-        void is(int first, int last, String status, String custodian, String addressee);
+        void is(int first, int last, String status, PartyId custodian, PartyId addressee);
     }
 
     /** Reads the runs that have one of these items, and others near them; with few columns, for sums over many runs. */
-    public void standings(String ref, BitSet items, Standing standing) {
+    public void standings(BatchRef ref, BitSet items, Standing standing) {
         Sql query = Sql.of(
                 """
                 SELECT first_index, last_index, status, custodian, addressee, sold_bits FROM rm_run FORCE INDEX (PRIMARY)
@@ -176,8 +179,8 @@ public class ReadModelQueries {
                 items.length() - 1,
                 PartQueries.mayOverlap("first_index", "last_index", items));
         query.stream(session, row -> {
-            ItemState.Custody custody =
-                    new ItemState.Custody(row.getString("custodian"), row.getString("addressee"), "");
+            ItemState.Custody custody = new ItemState.Custody(
+                    new PartyId(row.getString("custodian")), new PartyId(row.getString("addressee")), "");
             ItemStateRun whole = new ItemStateRun(
                     row.getInt("first_index"),
                     row.getInt("last_index"),
@@ -190,7 +193,7 @@ public class ReadModelQueries {
     }
 
     /** Every run of a batch, ascending. */
-    public List<ItemStateRun> runs(String ref) {
+    public List<ItemStateRun> runs(BatchRef ref) {
         return runs(ref, 0, Integer.MAX_VALUE);
     }
 
@@ -208,7 +211,7 @@ public class ReadModelQueries {
     }
 
     /** Some of the runs on one side of these parties, by batch and index. */
-    public List<ItemRun> held(List<String> parties, Side side, int offset, int rowsMax) {
+    public List<ItemRun> held(List<PartyId> parties, Side side, int offset, int rowsMax) {
         return itemRunRepository.unmarkedWhere(Sql.of(side.condition, parties), offset, rowsMax);
     }
 
@@ -223,7 +226,7 @@ public class ReadModelQueries {
     }
 
     /** The state of one item; {@link ItemState#UNTOLD} when this organisation has seen no entry about it. */
-    public ItemState state(String ref, int index) {
+    public ItemState state(BatchRef ref, int index) {
         return runs(ref, index, index).stream()
                 .findFirst()
                 .map(ItemStateRun::state)
@@ -234,7 +237,7 @@ public class ReadModelQueries {
     public record StateAtCursor(ItemState state, ReadModelCursor cursor) {}
 
     /** Reads both by one statement, so that they agree also outside a transaction. */
-    public StateAtCursor stateAtCursor(String ref, int index) {
+    public StateAtCursor stateAtCursor(BatchRef ref, int index) {
         return Sql.of(
                         "SELECT height, block_time, rights_height, ?"
                                 + " FROM rm_cursor LEFT JOIN rm_run ON ref = ? AND first_index = (SELECT MAX(b.first_index) FROM rm_run b WHERE b.ref = ? AND b.first_index <= ?) WHERE id = ?",
@@ -258,55 +261,55 @@ public class ReadModelQueries {
     }
 
     /** The whole journey of one item, oldest step first. It has no limit, because verdicts and rules depend on the newest steps. */
-    public List<ItemJourneyStep> journey(String ref, int index) {
+    public List<ItemJourneyStep> journey(BatchRef ref, int index) {
         return itemEventRepository.of(ref, index);
     }
 
     /** The entries that commissioned or released some of these items, in the order of their first item. */
-    public List<ItemJourneyStep> makings(String ref, IndexSpan items) {
+    public List<ItemJourneyStep> makings(BatchRef ref, IndexSpan items) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.act in ('commission', 'release')"
                                 + " and e.firstIndex <= :last and e.lastIndex >= :first"
                                 + " order by e.firstIndex, e.id.leafIndex, e.id.part",
                         ItemJourneyStep.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .list();
     }
 
     /** Log indices of the entries in the journeys of these items. */
-    public List<Long> leavesOf(String ref, IndexSpan items) {
+    public List<Long> leavesOf(BatchRef ref, IndexSpan items) {
         return session.createQuery(
                         "select distinct e.id.leafIndex from ItemJourneyStep e where e.ref = :ref and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first order by e.id.leafIndex",
                         Long.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
                 .list();
     }
 
     /** The items that this party has received or taken back from a buyer after this block time; the spans may overlap. */
-    public List<IndexSpan> arrivedAfter(String ref, String party, long blockTime) {
+    public List<IndexSpan> arrivedAfter(BatchRef ref, PartyId party, long blockTime) {
         return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
                                 + " ('receive', 'return') and e.author = :party and e.blockTime > :time",
                         IndexSpan.class)
-                .setParameter("ref", ref)
-                .setParameter("party", party)
+                .setParameter("ref", Sql.ascii(ref))
+                .setParameter("party", Sql.ascii(party))
                 .setParameter("time", blockTime)
                 .list();
     }
 
     /** The items that one of these parties commissioned or shipped; the spans may overlap. */
-    public List<IndexSpan> handled(String ref, IndexSpan items, Set<String> parties) {
+    public List<IndexSpan> handled(BatchRef ref, IndexSpan items, Set<String> parties) {
         return session.createQuery(
                         "select distinct e.firstIndex, e.lastIndex from ItemJourneyStep e where e.ref = :ref and e.act in"
                                 + " ('commission', 'ship') and e.author in (:parties) and e.firstIndex <= :last"
                                 + " and e.lastIndex >= :first",
                         IndexSpan.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameterList("parties", parties)
                 .setParameter("first", items.first())
                 .setParameter("last", items.last())
@@ -314,7 +317,7 @@ public class ReadModelQueries {
     }
 
     /** Whether a party holds, held or is the addressee of one of these items. */
-    public boolean concerns(String ref, IndexSpan items, String party) {
+    public boolean concerns(BatchRef ref, IndexSpan items, PartyId party) {
         return runs(ref, items.first(), items.last()).stream()
                         .map(ItemStateRun::state)
                         .anyMatch(state -> state.custodian().equals(party)
@@ -324,10 +327,10 @@ public class ReadModelQueries {
                                                 + " and e.lastIndex >= :first and (e.toParty = :party"
                                                 + " or e.author = :party and e.act = 'receive')",
                                         Long.class)
-                                .setParameter("ref", ref)
+                                .setParameter("ref", Sql.ascii(ref))
                                 .setParameter("first", items.first())
                                 .setParameter("last", items.last())
-                                .setParameter("party", party)
+                                .setParameter("party", Sql.ascii(party))
                                 .getSingleResult()
                         > 0;
     }
@@ -344,7 +347,7 @@ public class ReadModelQueries {
                 .list();
     }
 
-    public List<OpenedItem> openedItems(String ref) {
+    public List<OpenedItem> openedItems(BatchRef ref) {
         return ItemQueries.opened(ref, 0, Integer.MAX_VALUE).list(session, OpenedItem.class);
     }
 
@@ -360,19 +363,19 @@ public class ReadModelQueries {
     }
 
     /** The steps of a batch's items after an index of the log. */
-    public List<ItemJourneyStep> stepsAfter(String ref, long leaf) {
+    public List<ItemJourneyStep> stepsAfter(BatchRef ref, long leaf) {
         return session.createQuery(
                         "from ItemJourneyStep e where e.ref = :ref and e.id.leafIndex > :leaf", ItemJourneyStep.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("leaf", leaf)
                 .list();
     }
 
     /** Every recall of single items of a batch, lifted or not. */
-    public List<CertifiedRecall> itemRecalls(String ref) {
+    public List<CertifiedRecall> itemRecalls(BatchRef ref) {
         return session.createQuery(
                         "from CertifiedRecall r where r.scope = 'items' and r.target = :ref", CertifiedRecall.class)
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .list();
     }
 
@@ -384,12 +387,12 @@ public class ReadModelQueries {
     }
 
     /** Recalls in force that concern an item: of its product, its lot, its batch, a unit that contains it, or the item itself. */
-    public List<CertifiedRecall> recalls(String product, String ref, int index) {
+    public List<CertifiedRecall> recalls(ProductId product, BatchRef ref, int index) {
         return recalls(product, ref, index, state(ref, index));
     }
 
     /** The same for callers that have read the item's state already. */
-    public List<CertifiedRecall> recalls(String product, String ref, int index, ItemState state) {
+    public List<CertifiedRecall> recalls(ProductId product, BatchRef ref, int index, ItemState state) {
         List<String> units =
                 unitRepository.around(state.unit()).stream().map(PackedUnit::id).toList();
         // Hibernate translates a query with a list parameter again each time, and most items are in no unit
@@ -400,9 +403,9 @@ public class ReadModelQueries {
                                 + " or r.scope in ('batch', 'items') and r.target = :ref"
                                 + " and r.firstIndex <= :index and r.lastIndex >= :index) order by r.id.leafIndex",
                         CertifiedRecall.class)
-                .setParameter("product", product)
+                .setParameter("product", Sql.ascii(product))
                 .setParameter("lot", state.lot().isEmpty() ? "-" : state.lot())
-                .setParameter("ref", ref)
+                .setParameter("ref", Sql.ascii(ref))
                 .setParameter("index", index)
                 .setMaxResults(ROWS_MAX);
         return (units.isEmpty() ? query : query.setParameterList("units", units)).list();

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -26,19 +28,20 @@ public class RecallCache {
     }
 
     /** The recalls in force that concern an item; those up to the cursor are certainly among them, whichever web node projected them. */
-    public List<CertifiedRecall> ofItem(String product, String ref, int index, ReadModelQueries.StateAtCursor item) {
+    public List<CertifiedRecall> ofItem(
+            ProductId product, BatchRef ref, int index, ReadModelQueries.StateAtCursor item) {
         Set<String> targets = targets(item.cursor());
         ItemState state = item.state();
-        boolean named = targets.contains(product)
-                || targets.contains(ref)
+        boolean named = targets.contains(product.value())
+                || targets.contains(ref.value())
                 || targets.contains(state.lot())
                 || (!state.unit().isEmpty() && targets.contains(SOME_UNIT));
         return named ? readModelQueries.recalls(product, ref, index, state) : List.of();
     }
 
     /** Every recall of single items of a batch, lifted or not. */
-    public List<CertifiedRecall> ofSingleItems(String ref, ReadModelCursor cursor) {
-        return targets(cursor).contains(ref) ? readModelQueries.itemRecalls(ref) : List.of();
+    public List<CertifiedRecall> ofSingleItems(BatchRef ref, ReadModelCursor cursor) {
+        return targets(cursor).contains(ref.value()) ? readModelQueries.itemRecalls(ref) : List.of();
     }
 
     /**
@@ -46,7 +49,7 @@ public class RecallCache {
      *
      * @param refs their batches; none if these are not known
      */
-    public boolean anyInForce(Set<String> products, Set<String> refs) {
+    public boolean anyInForce(Set<ProductId> products, Set<BatchRef> refs) {
         return cache.get(IN_FORCE, List.of(products, refs), () -> {
             return batchLotAndProductQueries.anyRecallInForce(refs, products);
         });

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.Dependent;
@@ -32,9 +33,9 @@ public class RecalledItemQueries {
     }
 
     /** The indexes by batch; batches without a recalled item are left out. */
-    public Map<String, BitSet> of(List<String> refs) {
+    public Map<BatchRef, BitSet> of(List<BatchRef> refs) {
         Map<String, List<String>> targets = targetsByScope();
-        Map<String, BitSet> all = new HashMap<>();
+        Map<BatchRef, BitSet> all = new HashMap<>();
         if (targets.isEmpty()) {
             return all;
         }
@@ -47,7 +48,8 @@ public class RecalledItemQueries {
                         targets.getOrDefault("lot", List.of()))
                 .list(
                         session,
-                        row -> new ItemNumberRange(row.getString("ref"), row.getInt("first_index"), row.getInt("last")))
+                        row -> new ItemNumberRange(
+                                new BatchRef(row.getString("ref")), row.getInt("first_index"), row.getInt("last")))
                 .forEach(range -> add(range, all));
         if (targets.containsKey("unit")) {
             itemRunRepository
@@ -61,7 +63,7 @@ public class RecalledItemQueries {
     }
 
     /** The refs of batches with items that are recalled singly, by their lot or by their unit. */
-    public List<String> partlyRecalledBatches() {
+    public List<BatchRef> partlyRecalledBatches() {
         Map<String, List<String>> targets = targetsByScope();
         return targets.isEmpty()
                 ? List.of()
@@ -71,7 +73,7 @@ public class RecalledItemQueries {
                                 targets.getOrDefault("items", List.of()),
                                 targets.getOrDefault("lot", List.of()),
                                 units(targets))
-                        .texts(session);
+                        .ids(session, BatchRef::new);
     }
 
     private Map<String, List<String>> targetsByScope() {
@@ -88,7 +90,7 @@ public class RecalledItemQueries {
                 .toList();
     }
 
-    private static void add(ItemNumberRange range, Map<String, BitSet> indexesByRef) {
+    private static void add(ItemNumberRange range, Map<BatchRef, BitSet> indexesByRef) {
         indexesByRef.computeIfAbsent(range.ref(), missing -> new BitSet()).set(range.first(), range.last() + 1);
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -29,7 +31,7 @@ public class ReturnByNonSellerQueries {
     }
 
     /** A query with the columns ref, first_index, last_index, places (the region), holder (the seller) and leaf_index. */
-    public static Sql of(String party, String ref) {
+    public static Sql of(PartyId party, BatchRef ref) {
         return Sql.of(
                 "SELECT ref, first_index, last_index, region AS places, prior_custodian AS holder, leaf_index FROM rm_event r"
                         + " WHERE ref = ? AND act = 'return' AND author = ? AND " + FOREIGN,
@@ -38,8 +40,8 @@ public class ReturnByNonSellerQueries {
     }
 
     /** The batches of which this return names items that another party sold. */
-    public List<String> batches(String entry) {
+    public List<BatchRef> batches(String entry) {
         return Sql.of("SELECT DISTINCT ref FROM rm_event r WHERE entry = ? AND " + FOREIGN, entry)
-                .texts(session);
+                .ids(session, BatchRef::new);
     }
 }

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -21,8 +23,8 @@ public class SaleQueries {
     public record Sale(
             long leafIndex,
             int part,
-            String author,
-            String seller,
+            PartyId author,
+            PartyId seller,
             int firstIndex,
             int lastIndex,
             long soldAt,
@@ -37,7 +39,7 @@ public class SaleQueries {
     }
 
     /** The sales of these authors among the items {@code first} to {@code last} of a batch, the newest first. They are read as they are needed. */
-    public Stream<Sale> of(Collection<String> authors, String ref, int first, int last) {
+    public Stream<Sale> of(Collection<PartyId> authors, BatchRef ref, int first, int last) {
         Sql wanted = Sql.of(
                 "e.ref = ? AND e.act = 'sell' AND e.first_index <= ? AND e.last_index >= ? AND e.author IN (?)",
                 ref,

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -31,11 +33,10 @@ public class StockQueries {
      *
      * @param ref a batch, or "" for all
      */
-    public static Sql onTheWayTo(String party, String ref) {
+    public static Sql onTheWayTo(PartyId party, BatchRef ref) {
         return Sql.of(
                 "SELECT ref, custodian, addressee, place, items FROM rm_holding WHERE ?",
-                Sql.of("addressee = ? AND product_id <> ''", Sql.ascii(party))
-                        .andIf(!ref.isEmpty(), "ref = ?", Sql.ascii(ref)));
+                Sql.of("addressee = ? AND product_id <> ''", party).andIf(!ref.isEmpty(), "ref = ?", ref));
     }
 
     /** The parties to which goods are on their way, for {@code IN (?)}. */
@@ -100,7 +101,7 @@ public class StockQueries {
     }
 
     /** The rows {@code ref, first_index, last_index, addressee} of these batches' items that are on their way. */
-    public static Sql runsOnTheWay(Collection<String> refs) {
+    public static Sql runsOnTheWay(Collection<BatchRef> refs) {
         return Sql.of(
                 "SELECT ref, first_index, last_index, addressee FROM rm_run WHERE ref IN (?) AND addressee <> ''",
                 refs);

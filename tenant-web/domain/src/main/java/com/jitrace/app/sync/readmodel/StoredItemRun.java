@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,10 +14,10 @@ import java.util.List;
  * @param soldBits bit n marks item {@code whole.first() + n} as sold
  * @param soldRegion where the marked items were sold, or ""
  */
-record StoredItemRun(String ref, ItemStateRun whole, long soldBits, String soldRegion) {
+record StoredItemRun(BatchRef ref, ItemStateRun whole, long soldBits, String soldRegion) {
     static final int GROUP_ITEMS = Long.SIZE;
 
-    StoredItemRun(String ref, ItemStateRun run) {
+    StoredItemRun(BatchRef ref, ItemStateRun run) {
         this(ref, run, 0, "");
     }
 
@@ -65,7 +66,7 @@ record StoredItemRun(String ref, ItemStateRun whole, long soldBits, String soldR
     }
 
     /** The rows for a batch's ascending runs, whose equal neighbours are merged. */
-    static List<StoredItemRun> pack(String ref, List<ItemStateRun> runs) {
+    static List<StoredItemRun> pack(BatchRef ref, List<ItemStateRun> runs) {
         List<StoredItemRun> rows = new ArrayList<>();
         Deque<ItemStateRun> left = new ArrayDeque<>(runs);
         while (!left.isEmpty()) {
@@ -96,7 +97,7 @@ record StoredItemRun(String ref, ItemStateRun whole, long soldBits, String soldR
     }
 
     /** Takes from {@code left} what shares a row with this run, up to the last item of its group. */
-    private static StoredItemRun takeMixed(String ref, ItemStateRun first, Deque<ItemStateRun> left, int groupLast) {
+    private static StoredItemRun takeMixed(BatchRef ref, ItemStateRun first, Deque<ItemStateRun> left, int groupLast) {
         boolean beginsSold = first.state().status().equals(ItemState.SOLD);
         ItemState sold = (beginsSold ? first : left.getFirst()).state();
         ItemState stock = (beginsSold ? left.getFirst() : first).state();

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -29,14 +30,14 @@ public class UnitHistoryStep {
     @SuppressWarnings("NullAway.Init")
     protected UnitHistoryStep() {}
 
-    public UnitHistoryStep(Id id, String act, String author, String toParty, PackedUnit found) {
+    public UnitHistoryStep(Id id, String act, PartyId author, PartyId toParty, PackedUnit found) {
         this.id = id;
         this.act = act;
-        this.author = author;
-        this.toParty = toParty;
+        this.author = author.value();
+        this.toParty = toParty.value();
         this.entry = "";
-        this.priorCustodian = found.custody().custodian();
-        this.priorAddressee = found.custody().addressee();
+        this.priorCustodian = found.custody().custodian().value();
+        this.priorAddressee = found.custody().addressee().value();
         this.priorPlace = found.custody().place();
     }
 
@@ -58,12 +59,12 @@ public class UnitHistoryStep {
         return act;
     }
 
-    public String author() {
-        return author;
+    public PartyId author() {
+        return new PartyId(author);
     }
 
-    public String toParty() {
-        return toParty;
+    public PartyId toParty() {
+        return new PartyId(toParty);
     }
 
     public String entry() {
@@ -75,6 +76,6 @@ public class UnitHistoryStep {
     }
 
     public ItemState.Custody prior() {
-        return new ItemState.Custody(priorCustodian, priorAddressee, priorPlace);
+        return new ItemState.Custody(new PartyId(priorCustodian), new PartyId(priorAddressee), priorPlace);
     }
 }

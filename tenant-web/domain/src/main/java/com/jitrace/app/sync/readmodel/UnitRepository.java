@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -55,7 +56,7 @@ public class UnitRepository {
     }
 
     /** The units that are on their way to a party. */
-    public List<PackedUnit> onTheWayTo(String party) {
+    public List<PackedUnit> onTheWayTo(PartyId party) {
         return findAll(
                 Sql.of("SELECT id FROM rm_unit WHERE addressee = ?", party).texts(session));
     }
@@ -132,9 +133,9 @@ public class UnitRepository {
     }
 
     /** The parties that have packed a unit. */
-    public List<String> packers() {
+    public List<PartyId> packers() {
         return Sql.of("SELECT DISTINCT author FROM rm_unit_event WHERE act = 'pack'")
-                .texts(session);
+                .ids(session, PartyId::new);
     }
 
     /** The steps of a unit's history, oldest first. */

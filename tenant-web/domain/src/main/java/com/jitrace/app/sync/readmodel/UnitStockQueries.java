@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -27,7 +29,7 @@ public class UnitStockQueries {
     }
 
     /** The rows {@code id, custodian, addressee, place, last_leaf} of the outermost units that these parties have, expect or have sent, unless empty. */
-    public static Sql outermostOf(List<String> parties) {
+    public static Sql outermostOf(List<PartyId> parties) {
         return Sql.of(
                 "SELECT o.id, o.custodian, o.addressee, o.place, o.last_leaf FROM rm_unit o WHERE o.inside = '' AND (o.custodian IN (?) OR o.addressee IN (?))"
                         + " AND (EXISTS (SELECT 1 FROM rm_run r WHERE r.unit = o.id) OR EXISTS (SELECT 1 FROM rm_unit i WHERE i.inside = o.id))",
@@ -46,12 +48,12 @@ public class UnitStockQueries {
     }
 
     /** The units that directly contain items of a batch, as rows with the column {@code id}. */
-    public static Sql withItemsOf(String ref) {
+    public static Sql withItemsOf(BatchRef ref) {
         return Sql.of("SELECT id FROM rm_unit WHERE id IN (SELECT r.unit FROM rm_run r WHERE r.ref = ?)", ref);
     }
 
     /** The rows {@code ref, custodian, addressee, place, status, outermost} of the packed runs of these batches that are on their way to these parties. */
-    public static Sql packedOnTheWay(List<String> parties, List<String> refs) {
+    public static Sql packedOnTheWay(List<PartyId> parties, List<BatchRef> refs) {
         // the chain nests units four deep at most
         return Sql.of("""
                 SELECT r.ref, r.custodian, r.addressee, r.place, r.status, COALESCE(d.id, c.id, b.id, a.id) AS outermost

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -12,7 +14,7 @@ import org.hibernate.Session;
 public class WhereaboutsQueries {
 
     /** Released items of a batch that have the same custodian, addressee and place. */
-    public record Holding(String ref, int items, String custodian, String addressee, String place) {}
+    public record Holding(BatchRef ref, int items, PartyId custodian, PartyId addressee, String place) {}
 
     /** Numbers of items, as one party sees them. */
     public record Counts(long coming, long inStock, long consumed, long destroyed) {}
@@ -33,7 +35,7 @@ public class WhereaboutsQueries {
                 .list(session, Holding.class);
     }
 
-    public Counts countFor(String party, List<String> refs) {
+    public Counts countFor(PartyId party, List<BatchRef> refs) {
         Map<String, Long> places = Sql.of("""
                 SELECT CASE WHEN status = 'released' AND addressee = ? THEN 'coming'
                   WHEN status = 'released' AND custodian = ? AND addressee = '' THEN 'here' ELSE status END AS place_of, SUM(items)
@@ -46,7 +48,7 @@ public class WhereaboutsQueries {
     }
 
     /** A subquery for the runs of released items that these parties hold in units, with the columns {@code unit, ref, first_index}. */
-    public static Sql packedRunsOf(List<String> parties) {
+    public static Sql packedRunsOf(List<PartyId> parties) {
         return Sql.of(
                 "SELECT unit, ref, first_index FROM rm_run WHERE custodian IN (?) AND unit <> '' AND status = 'released'",
                 parties);

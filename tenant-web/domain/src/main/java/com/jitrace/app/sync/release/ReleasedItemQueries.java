@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.release;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -25,7 +26,7 @@ public class ReleasedItemQueries {
     }
 
     /** A subquery for the refs of a product's batches, or of all for "". */
-    public static Sql batchesOf(String product) {
+    public static Sql batchesOf(ProductId product) {
         return Sql.of(
                 "SELECT ref FROM rm_batch WHERE ?",
                 Sql.of("TRUE").andIf(!product.isEmpty(), "product_id = ?", product));

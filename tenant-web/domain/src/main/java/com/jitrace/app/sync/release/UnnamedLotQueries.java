@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.release;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
 import com.jitrace.app.sync.readmodel.ItemQueries;
@@ -19,7 +21,7 @@ public class UnnamedLotQueries {
 
     /** Consecutive items of one lot, counted from 0. */
     public record Range(
-            String lotId, String productId, String ref, int firstIndex, int lastIndex, boolean lotRecalled) {}
+            String lotId, ProductId productId, BatchRef ref, int firstIndex, int lastIndex, boolean lotRecalled) {}
 
     private final Session session;
 
@@ -40,7 +42,7 @@ public class UnnamedLotQueries {
         return ranges(RUNS, rowsMax);
     }
 
-    public List<Range> rangesIn(Collection<String> batchRefs) {
+    public List<Range> rangesIn(Collection<BatchRef> batchRefs) {
         return ranges(Sql.of("? AND r.ref IN (?)", RUNS, batchRefs), Integer.MAX_VALUE);
     }
 

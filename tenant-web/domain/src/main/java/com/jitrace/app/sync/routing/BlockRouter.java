@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.AdmitStatement;
 import com.jitrace.chain.entry.AssemblyStatement;
 import com.jitrace.chain.entry.AuthoriseStatement;
@@ -53,14 +54,15 @@ public class BlockRouter {
     }
 
     /** Returns the parties that entries of other authors concern. */
-    public Set<String> route(BlockEntrySlice block) {
+    public Set<PartyId> route(BlockEntrySlice block) {
         SubjectFollowerPartyRepository subjects = subjectFollowerPartyRepositoryFactory.create();
         GoodsHolderTracker goods = goodsHolderTrackerFactory.create(subjects, block);
         subjects.preloadBrands(block.entries().stream()
-                .flatMap(line ->
-                        line.statement() instanceof AdmitStatement admit ? Stream.of(admit.party()) : Stream.empty())
+                .flatMap(line -> line.statement() instanceof AdmitStatement admit
+                        ? Stream.of(new PartyId(admit.party()))
+                        : Stream.empty())
                 .toList());
-        Set<String> receivers = new HashSet<>();
+        Set<PartyId> receivers = new HashSet<>();
         Map<EntryRecipientRepository.Reader, BitSet> entries = new HashMap<>();
         for (int number = 0; number < block.entries().size(); number++) {
             for (EntryRecipientRepository.Reader reader :
@@ -89,7 +91,7 @@ public class BlockRouter {
     }
 
     /** The parties beside the author that an entry concerns. */
-    private static Set<String> others(
+    private static Set<PartyId> others(
             EntryPosition line, SubjectFollowerPartyRepository subjects, GoodsHolderTracker goods) {
         return switch (line.statement()) {
             case GovernanceStatement governed -> ofGoverned(governed, line.author(), subjects);
@@ -98,11 +100,11 @@ public class BlockRouter {
             case PackingStatement packing -> goods.pack(packing, line);
             case AssemblyStatement building -> goods.build(building, line.author());
             case CountedPartsStatement stock ->
-                with(subjects.of(stock.lot()), stock.to().orElse(line.author()));
+                with(subjects.of(stock.lot()), stock.to().map(PartyId::new).orElse(line.author()));
             case OwnershipStatement ownership -> goods.own(line);
             case RecallOrLiftStatement recalling -> {
                 if (recalling.scope() instanceof RecallScope.OfUnit unit) {
-                    goods.step(unit.unit(), "", line);
+                    goods.step(unit.unit(), PartyId.NONE, line);
                 }
                 yield Set.of();
             }
@@ -110,45 +112,45 @@ public class BlockRouter {
         };
     }
 
-    private static Set<String> ofGoverned(
-            GovernanceStatement governed, String author, SubjectFollowerPartyRepository subjects) {
+    private static Set<PartyId> ofGoverned(
+            GovernanceStatement governed, PartyId author, SubjectFollowerPartyRepository subjects) {
         if (governed instanceof NewPartyStatement party) {
-            return with(subjects.brandOf(party.party()), party.party());
+            return with(subjects.brandOf(new PartyId(party.party())), new PartyId(party.party()));
         } else if (governed instanceof CodeLicenceStatement licence) {
             subjects.add(licence.licence(), Set.of(author));
-            return Set.of(licence.brand());
+            return Set.of(new PartyId(licence.brand()));
         }
         return Set.of();
     }
 
-    private static Set<String> ofDeclaration(
-            PartyMasterDataStatement declaration, String author, SubjectFollowerPartyRepository subjects) {
+    private static Set<PartyId> ofDeclaration(
+            PartyMasterDataStatement declaration, PartyId author, SubjectFollowerPartyRepository subjects) {
         return switch (declaration) {
             case LotStatement lot -> {
                 subjects.add(lot.lot(), Set.of(author));
                 yield Set.of();
             }
             case IssueCodesStatement issue -> {
-                subjects.add(issue.batch(), Set.of(issue.brand()));
+                subjects.add(issue.batch(), Set.of(new PartyId(issue.brand())));
                 yield subjects.of(issue.licence());
             }
             case AuthoriseStatement given -> {
-                Set<String> parties = with(subjects.brandOf(author), given.to());
+                Set<PartyId> parties = with(subjects.brandOf(author), new PartyId(given.to()));
                 subjects.add(given.auth(), with(parties, author));
-                given.parent().ifPresent(parent -> subjects.add(parent, Set.of(given.to())));
+                given.parent().ifPresent(parent -> subjects.add(parent, Set.of(new PartyId(given.to()))));
                 yield parties;
             }
             case RevokeAuthorisationStatement revoke -> subjects.of(revoke.auth());
-            case AdmitStatement admit -> with(subjects.brandOf(admit.party()), admit.party());
+            case AdmitStatement admit -> with(subjects.brandOf(new PartyId(admit.party())), new PartyId(admit.party()));
             case ProductStatement product -> Set.of();
             case DocumentCommitmentStatement note -> Set.of();
             case KeyVetoStatement veto -> Set.of();
             case CountersignStatement countersign -> Set.of();
-            case OwnKeyChangeStatement change -> Set.of(change.brand());
+            case OwnKeyChangeStatement change -> Set.of(new PartyId(change.brand()));
         };
     }
 
-    private static Set<String> with(Collection<String> parties, String another) {
+    private static Set<PartyId> with(Collection<PartyId> parties, PartyId another) {
         return Stream.concat(parties.stream(), Stream.of(another)).collect(Collectors.toSet());
     }
 }

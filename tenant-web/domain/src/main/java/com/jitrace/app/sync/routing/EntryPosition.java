@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
@@ -17,8 +18,8 @@ public record EntryPosition(long height, long time, CertifiedBlock.Batch batch, 
         return batch.statements().get(place);
     }
 
-    public String author() {
-        return batch.author();
+    public PartyId author() {
+        return new PartyId(batch.author());
     }
 
     public long leaf() {

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.EventGoods;
@@ -22,7 +23,7 @@ import org.hibernate.Session;
 @Dependent
 public class EntryRecipientRepository {
     /** @param forPartners whether it stands for all who act for the party, who hear of its recalls */
-    record Reader(String party, boolean forPartners) {}
+    record Reader(PartyId party, boolean forPartners) {}
 
     /**
      * The parties of one organisation.
@@ -30,7 +31,7 @@ public class EntryRecipientRepository {
      * @param own as which it acts
      * @param brands of the brands for which it acts; a brand acts for itself
      */
-    public record Parties(Set<String> own, Set<String> brands) {
+    public record Parties(Set<PartyId> own, Set<PartyId> brands) {
         private Stream<Reader> readers() {
             return Stream.concat(
                     own.stream().map(party -> new Reader(party, false)),
@@ -62,10 +63,10 @@ public class EntryRecipientRepository {
     }
 
     public Parties parties(OrganisationId organisation) {
-        List<Map.Entry<String, String>> rows = Sql.of(
+        List<Map.Entry<PartyId, PartyId>> rows = Sql.of(
                         "SELECT p.id, COALESCE(b.id, '') AS brand FROM party p LEFT JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.organisation_id = ?",
                         organisation.value())
-                .list(session, row -> Map.entry(row.getString("id"), row.getString("brand")));
+                .list(session, row -> Map.entry(new PartyId(row.getString("id")), new PartyId(row.getString("brand"))));
         return new Parties(
                 rows.stream().map(Map.Entry::getKey).collect(Collectors.toSet()),
                 rows.stream()
@@ -91,7 +92,7 @@ public class EntryRecipientRepository {
      *
      * @param isReceiver whether entries of other authors in these blocks concern a party
      */
-    public Map<OrganisationId, Share> organisations(long after, long upTo, Predicate<String> isReceiver) {
+    public Map<OrganisationId, Share> organisations(long after, long upTo, Predicate<PartyId> isReceiver) {
         Sql blocks = Sql.of("a.height > ? AND a.height <= ?", after, upTo);
         String from =
                 " FROM block_audience a FORCE INDEX (block_audience_height) STRAIGHT_JOIN party p ON p.id = a.party";
@@ -108,7 +109,8 @@ public class EntryRecipientRepository {
                                 new OrganisationId(row.getString("organisation_id")),
                                 new Share(
                                         row.getLong("max_height"),
-                                        row.getBoolean("by_others") || isReceiver.test(row.getString("id")))))
+                                        row.getBoolean("by_others")
+                                                || isReceiver.test(new PartyId(row.getString("id"))))))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Share::and));
     }
@@ -156,7 +158,7 @@ public class EntryRecipientRepository {
         for (EntryPosition line : entries) {
             if (line.statement() instanceof ShipStatement ship
                     && ship.goods() instanceof EventGoods.OfUnit
-                    && parties.own().contains(ship.to())) {
+                    && parties.own().contains(new PartyId(ship.to()))) {
                 shippedUnitRepository.read(line.leaf()).ifPresent(list -> lists.put(line.leaf(), list));
             }
         }

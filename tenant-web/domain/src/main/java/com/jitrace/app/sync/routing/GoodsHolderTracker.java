@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
 import com.jitrace.app.sync.readmodel.ItemRunTableRepository;
@@ -69,29 +71,29 @@ final class GoodsHolderTracker {
     }
 
     /** Applies a movement; returns the brand and the parties that it concerns. */
-    Set<String> move(MovementStatement movement, EntryPosition line) {
-        Set<String> parties = movement.goods() instanceof EventGoods.OfUnit unit
+    Set<PartyId> move(MovementStatement movement, EntryPosition line) {
+        Set<PartyId> parties = movement.goods() instanceof EventGoods.OfUnit unit
                 ? moveUnit(movement, unit.unit(), line)
                 : change(line.looseItems(), state -> after(movement, line.author(), state));
         if (movement instanceof ShipStatement ship) {
-            parties.add(ship.to());
-            ship.from().ifPresent(parties::add);
+            parties.add(new PartyId(ship.to()));
+            ship.from().map(PartyId::new).ifPresent(parties::add);
         }
         return parties;
     }
 
-    private Set<String> moveUnit(MovementStatement movement, String unit, EntryPosition line) {
+    private Set<PartyId> moveUnit(MovementStatement movement, String unit, EntryPosition line) {
         runs.flush();
         List<String> within = within(unit);
-        Set<String> brand = subjects.of(unit);
+        Set<PartyId> brand = subjects.of(unit);
         if (movement instanceof ShipStatement ship
-                && !brand.contains(ship.to())
-                && !ship.from().orElse(line.author()).equals(ship.to())) {
+                && !brand.contains(new PartyId(ship.to()))
+                && !ship.from().orElse(line.author().value()).equals(ship.to())) {
             shippedUnitRepository.store(line.leaf(), within);
         }
-        step(unit, movement instanceof ShipStatement ship ? ship.to() : "", line);
+        step(unit, movement instanceof ShipStatement ship ? new PartyId(ship.to()) : PartyId.NONE, line);
         List<BatchItems> contents = trackedItemHolderRepository.itemsInUnits(within);
-        Set<String> parties =
+        Set<PartyId> parties =
                 change(contents, state -> after(movement, line.author(), state).withUnit(state.unit()));
         parties.addAll(brand);
         return parties;
@@ -107,7 +109,7 @@ final class GoodsHolderTracker {
         return all;
     }
 
-    private static ItemState after(MovementStatement movement, String author, ItemState state) {
+    private static ItemState after(MovementStatement movement, PartyId author, ItemState state) {
         return switch (movement) {
             case ReleaseStatement release -> heldBy(author, state);
             case CommissionStatement commission -> heldBy(author, state);
@@ -117,10 +119,12 @@ final class GoodsHolderTracker {
             case ShipStatement ship
             when ship.from().filter(ship.to()::equals).isPresent()
                     && !state.addressee().isEmpty() ->
-                state.withCustodian(state.addressee()).withAddressee(ship.to()).withUnit("");
+                state.withCustodian(state.addressee())
+                        .withAddressee(new PartyId(ship.to()))
+                        .withUnit("");
             case ShipStatement ship ->
-                state.withCustodian(ship.from().orElse(author))
-                        .withAddressee(ship.to())
+                state.withCustodian(ship.from().map(PartyId::new).orElse(author))
+                        .withAddressee(new PartyId(ship.to()))
                         .withUnit("");
             case SellStatement sell -> state.withUnit("");
             case CancelStatement cancel -> state.withUnit("");
@@ -131,12 +135,12 @@ final class GoodsHolderTracker {
         };
     }
 
-    private static ItemState heldBy(String party, ItemState state) {
-        return state.withCustodian(party).withAddressee("");
+    private static ItemState heldBy(PartyId party, ItemState state) {
+        return state.withCustodian(party).withAddressee(PartyId.NONE);
     }
 
     /** Applies a packing; returns the brand. Only the holder can pack, so it concerns nobody else. */
-    Set<String> pack(PackingStatement packing, EntryPosition line) {
+    Set<PartyId> pack(PackingStatement packing, EntryPosition line) {
         String around = packing instanceof PackGoodsStatement ? packing.unit() : "";
         List<String> inner = packing.contents().units();
         change(packing.contents().items(), state -> heldBy(line.author(), state).withUnit(around));
@@ -145,9 +149,9 @@ final class GoodsHolderTracker {
         } else {
             trackedUnitHolderRepository.insertAll(inner, around);
         }
-        step(packing.unit(), "", line);
-        inner.forEach(id -> step(id, "", line));
-        Set<String> brand = Stream.concat(
+        step(packing.unit(), PartyId.NONE, line);
+        inner.forEach(id -> step(id, PartyId.NONE, line));
+        Set<PartyId> brand = Stream.concat(
                         packing.contents().items().stream().map(BatchItems::batch),
                         inner.stream().limit(1))
                 .flatMap(subject -> subjects.of(subject).stream())
@@ -157,8 +161,8 @@ final class GoodsHolderTracker {
     }
 
     /** Applies an assembly or its opposite; returns the brands and holders of item and parts. */
-    Set<String> build(AssemblyStatement building, String author) {
-        Set<String> parties = change(List.of(EntryPosition.only(building.item())), UnaryOperator.identity());
+    Set<PartyId> build(AssemblyStatement building, PartyId author) {
+        Set<PartyId> parties = change(List.of(EntryPosition.only(building.item())), UnaryOperator.identity());
         parties.addAll(
                 change(building.parts().items(), state -> heldBy(author, state).withUnit("")));
         building.parts().stock().forEach(some -> parties.addAll(subjects.of(some.lot())));
@@ -166,31 +170,37 @@ final class GoodsHolderTracker {
     }
 
     /** Applies an owner's entry; returns the brand and the last holder. */
-    Set<String> own(EntryPosition line) {
+    Set<PartyId> own(EntryPosition line) {
         return change(line.looseItems(), state -> state.withUnit(""));
     }
 
     /** Adds the entry to a unit's history. */
-    void step(String unit, String to, EntryPosition line) {
-        unitSteps.add(
-                List.of(unit, line.leaf(), line.statement().type(), line.author(), to, line.entry(), line.time()));
+    void step(String unit, PartyId to, EntryPosition line) {
+        unitSteps.add(List.of(
+                unit,
+                line.leaf(),
+                line.statement().type(),
+                line.author().value(),
+                to.value(),
+                line.entry(),
+                line.time()));
     }
 
     /** Returns the brands of the items, and their holders and addressees before the change. */
-    private Set<String> change(List<BatchItems> items, UnaryOperator<ItemState> change) {
-        Set<String> parties = new HashSet<>();
+    private Set<PartyId> change(List<BatchItems> items, UnaryOperator<ItemState> change) {
+        Set<PartyId> parties = new HashSet<>();
         runs.preload(items);
         for (BatchItems some : items) {
             parties.addAll(subjects.of(some.batch()));
             for (IndexSpan span : ItemStateRun.spansOf(some)) {
-                for (ItemStateRun run : runs.within(some.batch(), span)) {
+                for (ItemStateRun run : runs.within(new BatchRef(some.batch()), span)) {
                     parties.add(run.state().custodian());
                     parties.add(run.state().addressee());
                 }
-                runs.change(some.batch(), span, change);
+                runs.change(new BatchRef(some.batch()), span, change);
             }
         }
-        parties.remove("");
+        parties.remove(PartyId.NONE);
         return parties;
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.Dependent;
@@ -53,7 +55,7 @@ class ShippedUnitRepository {
                 .list(
                         session,
                         row -> new ShippedUnitSnapshot.Items(
-                                row.getString("ref"),
+                                new BatchRef(row.getString("ref")),
                                 new IndexSpan(row.getInt("first_index"), row.getInt("last_index")),
                                 row.getString("unit")));
         List<ShippedUnitSnapshot.Step> steps = Sql.of(
@@ -67,7 +69,7 @@ class ShippedUnitRepository {
                                 row.getLong("leaf_index"),
                                 row.getString("act"),
                                 row.getString("author"),
-                                row.getString("to_party"),
+                                new PartyId(row.getString("to_party")),
                                 row.getString("entry"),
                                 row.getLong("block_time")));
         return Optional.of(new ShippedUnitSnapshot(units, items, steps));

@@ -1,5 +1,7 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.IndexSpan;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,7 @@ import java.util.Map;
  * @param units the shipped unit and all that are in it, each with the unit that directly contains it, or ""
  */
 public record ShippedUnitSnapshot(Map<String, String> units, List<Items> items, List<Step> steps) {
-    public record Items(String ref, IndexSpan span, String unit) {}
+    public record Items(BatchRef ref, IndexSpan span, String unit) {}
 
-    public record Step(String unit, long leaf, String act, String author, String to, String entry, long blockTime) {}
+    public record Step(String unit, long leaf, String act, String author, PartyId to, String entry, long blockTime) {}
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.routing;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -16,15 +17,15 @@ import org.hibernate.Session;
 final class SubjectFollowerPartyRepository {
 
     private final Session session;
-    private final Map<String, Set<String>> known = new HashMap<>();
-    private final Map<String, List<String>> brands = new HashMap<>();
+    private final Map<String, Set<PartyId>> known = new HashMap<>();
+    private final Map<PartyId, List<PartyId>> brands = new HashMap<>();
     private final List<List<String>> added = new ArrayList<>();
 
     SubjectFollowerPartyRepository(Session session) {
         this.session = session;
     }
 
-    Set<String> of(String subject) {
+    Set<PartyId> of(String subject) {
         preload(List.of(subject));
         return Objects.requireNonNull(known.get(subject));
     }
@@ -39,18 +40,18 @@ final class SubjectFollowerPartyRepository {
             return;
         }
         flush();
-        Map<String, Set<String>> found = Sql.of(
+        Map<String, Set<PartyId>> found = Sql.of(
                         "SELECT subject, party FROM routed_subject WHERE subject IN (?)", unknown)
-                .list(session, row -> Map.entry(row.getString("subject"), row.getString("party")))
+                .list(session, row -> Map.entry(row.getString("subject"), new PartyId(row.getString("party"))))
                 .stream()
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toUnmodifiableSet())));
         unknown.forEach(subject -> known.put(subject, found.getOrDefault(subject, Set.of())));
     }
 
-    void add(String subject, Set<String> parties) {
+    void add(String subject, Set<PartyId> parties) {
         known.remove(subject);
-        parties.forEach(party -> added.add(List.of(subject, party)));
+        parties.forEach(party -> added.add(List.of(subject, party.value())));
     }
 
     void flush() {
@@ -63,21 +64,23 @@ final class SubjectFollowerPartyRepository {
     }
 
     /** The party of the brand for which a party of this platform acts; none for other parties. */
-    List<String> brandOf(String party) {
+    List<PartyId> brandOf(PartyId party) {
         preloadBrands(List.of(party));
         return Objects.requireNonNull(brands.get(party));
     }
 
     /** Reads the brands of many parties by one query. */
-    void preloadBrands(List<String> parties) {
-        List<String> unknown =
+    void preloadBrands(List<PartyId> parties) {
+        List<PartyId> unknown =
                 parties.stream().filter(party -> !brands.containsKey(party)).toList();
         if (!unknown.isEmpty()) {
             unknown.forEach(party -> brands.put(party, List.of()));
             Sql.of(
                             "SELECT p.id, b.id AS brand FROM party p JOIN party b ON b.organisation_id = p.tenant_id AND b.tenant_id = p.tenant_id WHERE p.id IN (?)",
                             unknown)
-                    .list(session, row -> Map.entry(row.getString("id"), row.getString("brand")))
+                    .list(
+                            session,
+                            row -> Map.entry(new PartyId(row.getString("id")), new PartyId(row.getString("brand"))))
                     .forEach(row -> brands.put(row.getKey(), List.of(row.getValue())));
         }
     }

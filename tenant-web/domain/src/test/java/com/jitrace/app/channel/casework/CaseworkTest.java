@@ -15,6 +15,7 @@ import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
@@ -75,7 +76,7 @@ class CaseworkTest {
         PartnerCaseQuestion question = question("Where is this bottle?");
         assertThat(question.goods().lines())
                 .extracting(CaseItemGroup::items)
-                .containsExactly(new ItemNumberRange(WINE.ref(), 0, 0));
+                .containsExactly(new ItemNumberRange(new BatchRef(WINE.ref()), 0, 0));
         assertThat(question.goods().lines().getFirst().places()).containsExactly(new CheckPlace("DE-HH", false));
         assertThat(WINE.asShop(() -> caseQuestionAnswerService.answer(question.id(), "On our shelf")))
                 .isEqualTo(CaseStepResult.DONE);

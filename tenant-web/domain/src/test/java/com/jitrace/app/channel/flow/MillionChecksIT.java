@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.scananalysis.AlertThresholds;
 import com.jitrace.app.consumer.scananalysis.CheckCountIncrement;
 import com.jitrace.app.consumer.scananalysis.SuspicionLevel;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -66,7 +67,7 @@ class MillionChecksIT {
     @Test
     @EnabledIfSystemProperty(named = "jitrace.load.release", matches = ".+")
     void aYearsMapIsReadFasterThanByTheRelease() throws IOException {
-        ChannelMapFilter year = new ChannelMapFilter(365, "", "", "");
+        ChannelMapFilter year = new ChannelMapFilter(365, ProductId.NONE, "", "");
         try (ReleasedChannelQueries release =
                 new ReleasedChannelQueries(Path.of(System.getProperty("jitrace.load.release")))) {
             long today = Duration.ofMillis(APPLICATION.clock().millis()).toDays();
@@ -87,7 +88,7 @@ class MillionChecksIT {
     @ParameterizedTest
     @CsvSource({"30, 1.5", "90, 2", "365, 3.3"})
     void thePageChannelsIsReadInTime(int days, double timesMax) {
-        ChannelMapFilter filter = new ChannelMapFilter(days, "", "", "");
+        ChannelMapFilter filter = new ChannelMapFilter(days, ProductId.NONE, "", "");
         measure("channels, " + days + " days", timesMax, () -> readChannels(filter));
     }
 
@@ -96,11 +97,11 @@ class MillionChecksIT {
         measure(
                 "channels, a product's year",
                 9,
-                () -> readChannels(new ChannelMapFilter(365, YearOfChecks.id(7), "", "")));
+                () -> readChannels(new ChannelMapFilter(365, new ProductId(YearOfChecks.id(7)), "", "")));
         measure(
                 "channels, a partner's year",
                 7,
-                () -> readChannels(new ChannelMapFilter(365, "", YearOfChecks.id(9), "")));
+                () -> readChannels(new ChannelMapFilter(365, ProductId.NONE, YearOfChecks.id(9), "")));
     }
 
     /** All that the page reads. */
@@ -118,14 +119,14 @@ class MillionChecksIT {
         measure(
                 "all partners, a year",
                 19,
-                () -> assertThat(channelViewService.partners(new ChannelMapFilter(365, "", "", "")))
+                () -> assertThat(channelViewService.partners(new ChannelMapFilter(365, ProductId.NONE, "", "")))
                         .isNotEmpty());
     }
 
     @Test
     void allChecksAreInTheSums() {
-        List<DailyCheckTotals> days =
-                BRAND.as(Role.BRAND_USER, () -> channelViewService.days(new ChannelMapFilter(365, "", "", "")));
+        List<DailyCheckTotals> days = BRAND.as(
+                Role.BRAND_USER, () -> channelViewService.days(new ChannelMapFilter(365, ProductId.NONE, "", "")));
         assertThat(days.stream().mapToLong(day -> day.checks().all()).sum()).isEqualTo(CHECKS);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.TestOwner;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.text.Language;
@@ -81,7 +82,7 @@ class OwnerCertificateServiceTest {
                     .split("/");
             String list = json(application
                             .the(CredentialStatusListService.class)
-                            .list(path[0], path[1], Integer.parseInt(path[2]), false)
+                            .list(new BatchRef(path[0]), path[1], Integer.parseInt(path[2]), false)
                             .orElseThrow())
                     .getJsonObject("credentialSubject")
                     .getString("encodedList");

@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.recall.RecallService;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -45,7 +46,8 @@ class LargeRecallIT {
             for (TestOwner owner : owners) {
                 phones.add(messages.phoneOf(Language.ENGLISH, owner));
             }
-            RecallService.Asking asked = messages.askToRecall(new RecallScope.OfProduct(channel.product()));
+            RecallService.Asking asked = messages.askToRecall(
+                    new RecallScope.OfProduct(channel.product().value()));
 
             long begun = System.nanoTime();
             messages.approve(asked);
@@ -82,7 +84,7 @@ class LargeRecallIT {
 
     private static TestChannel released() {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Recalling");
-        String product = brand.product("Brut");
+        ProductId product = brand.product("Brut");
         TestChannel channel = new TestChannel(brand, brand, product, brand.codes(product, ITEMS));
         for (int first = 0; first < ITEMS; first += RELEASED_AT_ONCE) {
             ReleaseGoodsCommand release = new ReleaseGoodsCommand(

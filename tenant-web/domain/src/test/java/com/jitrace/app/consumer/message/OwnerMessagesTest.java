@@ -15,6 +15,7 @@ import com.jitrace.app.consumer.push.TestPushService.Device;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.ItemServiceBookEntry;
 import com.jitrace.app.consumer.service.ServiceBookService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.mail.MailLane;
 import com.jitrace.app.organisation.mail.SmtpServer;
@@ -88,7 +89,7 @@ class OwnerMessagesTest {
         Device earlier = messages.phoneOf(Language.ENGLISH, owner);
         Device renewed = messages.phoneOf(Language.ENGLISH);
         PushAddressRenewalService pushAddressRenewalService = APPLICATION.the(PushAddressRenewalService.class);
-        List<String> batches = List.of(channel.ref());
+        List<BatchRef> batches = List.of(new BatchRef(channel.ref()));
         String withoutSecret = earlier.address().replaceFirst("\\S+$", "A".repeat(22));
         assertThat(done(pushAddressRenewalService.renew(batches, withoutSecret, renewed.address())))
                 .isZero();
@@ -191,7 +192,8 @@ class OwnerMessagesTest {
         TestOwner stranger = ownerOf(2);
         assertThat(done(giveMail(ownerOf(1), address + SECRET)).mailConfirmed()).isTrue();
 
-        messages.approve(messages.askToRecall(new RecallScope.OfProduct(channel.product())));
+        messages.approve(
+                messages.askToRecall(new RecallScope.OfProduct(channel.product().value())));
         messages.send();
 
         assertThat(letters()).hasSize(2).last().asString().contains("Recall: Brut", "It may burst", "#mail/" + token);

@@ -21,6 +21,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
@@ -56,7 +57,7 @@ class DisputesTest {
         long now = APPLICATION.clock().millis();
         AuthorisationService.Scope scope = new AuthorisationService.Scope(
                 Set.of(AuthorisableAct.RECEIVE, AuthorisableAct.SELL, AuthorisableAct.RETURN),
-                Set.of(made.product()),
+                Set.of(made.product().value()),
                 Set.of("DE-HH"),
                 now,
                 now + Duration.ofDays(365).toMillis());
@@ -268,7 +269,7 @@ class DisputesTest {
                         WINE.brand().id(),
                         () -> TestApplication.running()
                                 .the(AlertRepository.class)
-                                .ofItem(WINE.ref(), index))
+                                .ofItem(new BatchRef(WINE.ref()), index))
                 .stream()
                 .map(alert -> alert.finding().kind())
                 .toList();

@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.scananalysis.ScoreCause;
 import com.jitrace.app.consumer.scananalysis.SuspicionScore;
 import com.jitrace.app.goods.code.HiddenCodes;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import java.time.Duration;
@@ -66,7 +67,10 @@ class HiddenCodeUseCounterTest {
                         BAGS.brand().id(),
                         () -> TestApplication.running()
                                 .the(CheckHistoryRepository.class)
-                                .of(BAGS.ref(), index, APPLICATION.clock().millis()))
+                                .of(
+                                        new BatchRef(BAGS.ref()),
+                                        index,
+                                        APPLICATION.clock().millis()))
                 .score();
     }
 }

@@ -7,6 +7,7 @@ import static com.jitrace.app.consumer.ownership.TestOwner.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.VerdictState;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.Keyring;
 import com.jitrace.app.organisation.key.PartyKey;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -50,9 +51,10 @@ class OwnerHandoverServiceTest {
     @Test
     void theValidatorsRefuseWhatTheServerMakesAlone() {
         OrganisationId brand = BAGS.brand().id();
-        String party = seller.item().brandParty();
+        PartyId party = seller.item().brandParty();
         SecretKey ofBrand = SecretKey.ofSeed(TestSessions.inTransaction(
-                brand, session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party))));
+                brand,
+                session -> APPLICATION.the(Keyring.class).seed(brand, session.find(PartyKey.class, party.value()))));
         OwnerTransferStatement replayed = seller.presentTo(buyer);
         buyer.presentTo(seller);
         OwnerTransferStatement sound = seller.deal(invite, buyer).transfer();

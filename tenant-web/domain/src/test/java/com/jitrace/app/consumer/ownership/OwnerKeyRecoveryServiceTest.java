@@ -13,6 +13,7 @@ import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.governance.customer.CustomerAccount;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.CustomerSuspensionService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.leaving.OrganisationClosureService;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.OrganisationCloser;
@@ -106,7 +107,7 @@ class OwnerKeyRecoveryServiceTest {
     @Test
     void twoOperatorsDecideForABrandThatHasLeftAndForNoOther() {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Wound Up");
-        String product = brand.product("Heirloom");
+        ProductId product = brand.product("Heirloom");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         TestChannel.certified(made.asBrand(() -> APPLICATION
                 .the(MovementService.class)
@@ -145,7 +146,7 @@ class OwnerKeyRecoveryServiceTest {
     @Test
     void afterTheLastLicenceABuyerStillClaimsAndTheOperatorsDecideAboutALostKey() {
         TestOrganisation brand = TestOrganisation.brand(APPLICATION, "Lapsed", 10, Duration.ofHours(1));
-        String product = brand.product("Keepsake");
+        ProductId product = brand.product("Keepsake");
         TestChannel made = new TestChannel(brand, brand, product, brand.codes(product, 1));
         MovementService movementService = APPLICATION.the(MovementService.class);
         TestChannel.certified(made.asBrand(

@@ -17,6 +17,9 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.testing.TestApplication;
@@ -48,15 +51,25 @@ class SuspiciousOwnerClaimEventTest {
 
     private static Optional<SuspiciousOwnerClaimEvent> registered(String place, boolean missing) {
         ItemExpectedLocation way = new ItemExpectedLocation(
-                "dealer", true, "CN-YN", Set.of("CN-SC", "JP"), missing, false, GoodsMarkKind.NONE);
+                new PartyId("dealer"), true, "CN-YN", Set.of("CN-SC", "JP"), missing, false, GoodsMarkKind.NONE);
         return SuspiciousOwnerClaimEvent.of(
-                new CheckedItem(BAGS.brand().id(), "7F3KQ", 1, "product", "", ItemState.RELEASED, 0, way), 0, place);
+                new CheckedItem(
+                        BAGS.brand().id(),
+                        new BatchRef("7F3KQ"),
+                        1,
+                        new ProductId("product"),
+                        "",
+                        ItemState.RELEASED,
+                        0,
+                        way),
+                0,
+                place);
     }
 
     @Test
     void theBrandGetsAnAlertThatNamesTheHolderAndThePageNamesNoSeller() {
         TestOrganisation dealer = TestOrganisation.partner(APPLICATION, "Harbour shop", BAGS.brand());
-        String party = dealer.party(BAGS.brand());
+        PartyId party = dealer.party(BAGS.brand());
         long now = APPLICATION.clock().millis();
         BAGS.asBrand(() -> APPLICATION
                 .the(AuthorisationService.class)
@@ -64,7 +77,7 @@ class SuspiciousOwnerClaimEventTest {
                         party,
                         new AuthorisationService.Scope(
                                 Set.of(AuthorisableAct.RECEIVE, AuthorisableAct.SELL),
-                                Set.of(BAGS.product()),
+                                Set.of(BAGS.product().value()),
                                 Set.of("DE-HH"),
                                 now,
                                 now + Duration.ofDays(365).toMillis())));
@@ -106,6 +119,6 @@ class SuspiciousOwnerClaimEventTest {
                         BAGS.brand().id(),
                         () -> TestApplication.running()
                                 .the(AlertRepository.class)
-                                .ofItem(BAGS.ref(), index));
+                                .ofItem(new BatchRef(BAGS.ref()), index));
     }
 }

@@ -8,6 +8,9 @@ import com.jitrace.app.channel.flow.PartnerDiversionRank;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -193,10 +196,23 @@ class ChannelSumsTest {
     private CountedCheck check(int item, long day, CheckCountIncrement addition, String area) {
         int partner = item % 3 == 0 ? 0 : item % PARTNERS;
         ItemExpectedLocation way = new ItemExpectedLocation(
-                "%032d".formatted(partner), true, "CN-4403", Set.of("CN-4403"), false, false, GoodsMarkKind.NONE);
+                new PartyId("%032d".formatted(partner)),
+                true,
+                "CN-4403",
+                Set.of("CN-4403"),
+                false,
+                false,
+                GoodsMarkKind.NONE);
         return new CountedCheck(
                 new CheckedItem(
-                        brand.id(), item % 2 == 0 ? "ZZZZZ" : "11111", item, "p", "", ItemState.RELEASED, 0, way),
+                        brand.id(),
+                        new BatchRef(item % 2 == 0 ? "ZZZZZ" : "11111"),
+                        item,
+                        new ProductId("p"),
+                        "",
+                        ItemState.RELEASED,
+                        0,
+                        way),
                 day,
                 addition,
                 "",
@@ -242,7 +258,7 @@ class ChannelSumsTest {
     }
 
     private static ChannelMapFilter all(int days) {
-        return new ChannelMapFilter(days, "", "", "");
+        return new ChannelMapFilter(days, ProductId.NONE, "", "");
     }
 
     private static long today() {

@@ -2,6 +2,7 @@ package com.jitrace.app.consumer.scananalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -55,7 +56,7 @@ class CheckedItemCacheTest {
                     .forEach(index -> APPLICATION
                             .the(CheckHistoryRepository.class)
                             .mark(
-                                    ref,
+                                    new BatchRef(ref),
                                     index,
                                     CodeCopyMark.COPIED,
                                     APPLICATION.clock().millis()));
@@ -68,7 +69,10 @@ class CheckedItemCacheTest {
                 .readOnly(
                         BRAND,
                         () -> checkedItemCache.of(
-                                BRAND, ref, index, APPLICATION.clock().millis()))
+                                BRAND,
+                                new BatchRef(ref),
+                                index,
+                                APPLICATION.clock().millis()))
                 .mark();
     }
 }

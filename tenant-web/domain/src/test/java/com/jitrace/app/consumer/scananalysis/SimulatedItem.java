@@ -1,6 +1,8 @@
 package com.jitrace.app.consumer.scananalysis;
 
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import java.util.ArrayList;
@@ -89,7 +91,14 @@ final class SimulatedItem {
 
     private static CheckedItem item(String stage) {
         return new CheckedItem(
-                new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", stage, 0, ItemExpectedLocation.UNKNOWN);
+                new OrganisationId("0".repeat(32)),
+                new BatchRef("7F3KQ"),
+                0,
+                ProductId.NONE,
+                "",
+                stage,
+                0,
+                ItemExpectedLocation.UNKNOWN);
     }
 
     private static List<CheckCountIncrement> additions(

@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.scananalysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -10,7 +12,14 @@ import org.junit.jupiter.api.Test;
 class SourceNetworkCheckCountsTest {
     private static final long DAY = 20_000;
     private static final CheckedItem ITEM = new CheckedItem(
-            new OrganisationId("0".repeat(32)), "7F3KQ", 0, "", "", "released", 0, ItemExpectedLocation.UNKNOWN);
+            new OrganisationId("0".repeat(32)),
+            new BatchRef("7F3KQ"),
+            0,
+            ProductId.NONE,
+            "",
+            "released",
+            0,
+            ItemExpectedLocation.UNKNOWN);
 
     private CheckHistory history = CheckHistory.NONE;
 

@@ -2,6 +2,8 @@ package com.jitrace.app.consumer.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.EventPlace;
@@ -24,7 +26,8 @@ class PendingStatementFinderTest {
     private static final String PRODUCT = "b".repeat(32);
     private static final String LOT = "c".repeat(32);
 
-    private final PendingStatementFinder item = new PendingStatementFinder("7F3KQ", 12, PRODUCT, LOT, Set.of(UNIT));
+    private final PendingStatementFinder item =
+            new PendingStatementFinder(new BatchRef("7F3KQ"), 12, new ProductId(PRODUCT), LOT, Set.of(UNIT));
 
     @Test
     void itemsAreMeantByTheirNames() {

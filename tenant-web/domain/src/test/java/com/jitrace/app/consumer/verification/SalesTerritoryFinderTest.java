@@ -7,6 +7,9 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryDecision;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.AuthorisationIndex;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -32,7 +35,7 @@ class SalesTerritoryFinderTest {
     private final List<CertifiedAuthorisation> authorisations = new ArrayList<>();
     private final List<TerritoryDecision> rows = new ArrayList<>();
     private final List<Verdict.Step> journey = new ArrayList<>();
-    private ItemState.Custody custody = new ItemState.Custody("brand", "dealer", "CN-GD");
+    private ItemState.Custody custody = new ItemState.Custody(new PartyId("brand"), new PartyId("dealer"), "CN-GD");
     private long confirmedAt;
 
     @Test
@@ -150,7 +153,14 @@ class SalesTerritoryFinderTest {
     void aWarehouseOutsideTheSellingTerritoryCountsByItsCity() {
         authorise("selling", 0, "CN-GZ");
         authorisations.add(new CertifiedAuthorisation(
-                "storing", "brand", "dealer", List.of("receive"), List.of("*"), List.of("CN-GD"), 0, day(365)));
+                "storing",
+                new PartyId("brand"),
+                new PartyId("dealer"),
+                List.of("receive"),
+                List.of("*"),
+                List.of("CN-GD"),
+                0,
+                day(365)));
         ship(10);
         receive(12, "CN-GD", "Shantou");
 
@@ -173,29 +183,43 @@ class SalesTerritoryFinderTest {
         authorise("first", 0, "CN-GD");
         authorise("later", 20, "CN-GZ");
         authorisations.add(new CertifiedAuthorisation(
-                "wine", "brand", "other", List.of("sell"), List.of("wine"), List.of("FR"), 0, day(25)));
+                "wine",
+                new PartyId("brand"),
+                new PartyId("other"),
+                List.of("sell"),
+                List.of("wine"),
+                List.of("FR"),
+                0,
+                day(25)));
         AuthorisationIndex index = new AuthorisationIndex(authorisations);
 
-        assertThat(index.sellingRegions("baijiu", day(20) - 1)).containsExactly("CN-GD");
-        assertThat(index.sellingRegions("baijiu", day(20))).containsExactlyInAnyOrder("CN-GD", "CN-GZ");
-        assertThat(index.sellingRegions("wine", day(25))).contains("FR");
-        assertThat(index.sellingRegions("wine", day(25) + 1)).doesNotContain("FR");
+        assertThat(index.sellingRegions(new ProductId("baijiu"), day(20) - 1)).containsExactly("CN-GD");
+        assertThat(index.sellingRegions(new ProductId("baijiu"), day(20))).containsExactlyInAnyOrder("CN-GD", "CN-GZ");
+        assertThat(index.sellingRegions(new ProductId("wine"), day(25))).contains("FR");
+        assertThat(index.sellingRegions(new ProductId("wine"), day(25) + 1)).doesNotContain("FR");
     }
 
     private CertifiedAuthorisation authorise(String id, int from, String region) {
         authorisations.add(new CertifiedAuthorisation(
-                id, "brand", "dealer", List.of("receive", "sell"), List.of("*"), List.of(region), day(from), day(365)));
+                id,
+                new PartyId("brand"),
+                new PartyId("dealer"),
+                List.of("receive", "sell"),
+                List.of("*"),
+                List.of(region),
+                day(from),
+                day(365)));
         return authorisations.getLast();
     }
 
     private void dealerFor(String... areas) {
         authorise("first", 0, "CN-GD");
-        rows.add(new TerritoryDecision("dealer", "first", Set.of(areas), 0, Set.of()));
+        rows.add(new TerritoryDecision(new PartyId("dealer"), "first", Set.of(areas), 0, Set.of()));
     }
 
     private void moveToGuiyang(int from) {
         authorise("second", from, "CN-GZ");
-        rows.add(new TerritoryDecision("dealer", "second", Set.of(GUIYANG), day(from), Set.of("first")));
+        rows.add(new TerritoryDecision(new PartyId("dealer"), "second", Set.of(GUIYANG), day(from), Set.of("first")));
     }
 
     private void ship(int on) {
@@ -204,12 +228,18 @@ class SalesTerritoryFinderTest {
 
     private void receive(int on, String region, String city) {
         journey.add(step(on, "receive", "dealer", "", region, city));
-        custody = new ItemState.Custody("dealer", "", region);
+        custody = new ItemState.Custody(new PartyId("dealer"), PartyId.NONE, region);
     }
 
     private Verdict.Step step(int on, String act, String author, String to, String region, String city) {
         ItemJourneyStep event = new ItemJourneyStep(
-                        new ItemJourneyStep.Id(journey.size(), 0), "7F3KQ", 0, 0, act, author, to)
+                        new ItemJourneyStep.Id(journey.size(), 0),
+                        new BatchRef("7F3KQ"),
+                        0,
+                        0,
+                        act,
+                        new PartyId(author),
+                        new PartyId(to))
                 .at(new ItemJourneyStep.Circumstances(0, "CN", region, ""), 1, day(on));
         return new Verdict.Step(event, city, author.equals("brand"), LocalDate.ofEpochDay(on));
     }
@@ -222,7 +252,8 @@ class SalesTerritoryFinderTest {
     }
 
     private ItemExpectedLocation way(int today) {
-        return new SalesTerritoryFinder("brand", "baijiu", Optional.empty(), authorisations, day(today))
+        return new SalesTerritoryFinder(
+                        new PartyId("brand"), new ProductId("baijiu"), Optional.empty(), authorisations, day(today))
                 .wayOf(
                         ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(custody),
                         journey,

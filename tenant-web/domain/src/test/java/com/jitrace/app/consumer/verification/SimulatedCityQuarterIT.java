@@ -14,6 +14,8 @@ import com.jitrace.app.consumer.scananalysis.ConsumerCheckRecorder;
 import com.jitrace.app.consumer.scananalysis.SimulatedCounting;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -127,8 +129,8 @@ class SimulatedCityQuarterIT {
                         brand.id(),
                         bottle.ref(),
                         bottle.index(),
-                        "baijiu",
-                        bottle.ref(),
+                        new ProductId("baijiu"),
+                        bottle.ref().value(),
                         facts.status(),
                         0,
                         facts.way()),
@@ -139,31 +141,33 @@ class SimulatedCityQuarterIT {
     /** The bottle left the distillery two weeks ago, and its dealer has recorded nothing. */
     private VerdictItemFacts facts(SimulatedDealers.Scan scan) {
         SimulatedDealers.Bottle bottle = scan.bottle();
-        String dealer = bottle.dealer().party();
+        PartyId dealer = bottle.dealer().party();
         long now = Duration.ofDays(firstDay + scan.day()).toMillis();
         long shipped = now - Duration.ofDays(14).toMillis();
-        ItemState state =
-                ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustody(new ItemState.Custody("brand", dealer, ""));
+        ItemState state = ItemState.UNTOLD
+                .withStatus(ItemState.RELEASED)
+                .withCustody(new ItemState.Custody(new PartyId("brand"), dealer, ""));
         List<Verdict.Step> journey = List.of(new Verdict.Step(
-                new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), bottle.ref(), 0, 0, "ship", "brand", dealer)
+                new ItemJourneyStep(
+                                new ItemJourneyStep.Id(1, 0), bottle.ref(), 0, 0, "ship", new PartyId("brand"), dealer)
                         .at(new ItemJourneyStep.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
                 "",
                 true,
                 LocalDate.EPOCH));
         CertifiedAuthorisation authorisation = new CertifiedAuthorisation(
                 "",
-                "brand",
+                new PartyId("brand"),
                 dealer,
                 List.of("sell"),
                 List.of("*"),
                 List.of(bottle.dealer().city()),
                 0,
                 Long.MAX_VALUE);
-        SalesTerritoryFinder territories =
-                new SalesTerritoryFinder("brand", "baijiu", Optional.empty(), List.of(authorisation), now);
+        SalesTerritoryFinder territories = new SalesTerritoryFinder(
+                new PartyId("brand"), new ProductId("baijiu"), Optional.empty(), List.of(authorisation), now);
         return new VerdictItemFacts(
                 state,
-                bottle.ref(),
+                bottle.ref().value(),
                 false,
                 Optional.empty(),
                 journey,

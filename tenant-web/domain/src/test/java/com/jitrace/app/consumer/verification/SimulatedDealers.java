@@ -4,6 +4,8 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.NearestTownFinder;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -43,7 +45,7 @@ final class SimulatedDealers {
         OTHER_PROVINCE
     }
 
-    record Dealer(String party, String city, int bottles) {}
+    record Dealer(PartyId party, String city, int bottles) {}
 
     record Diversion(Dealer dealer, Target target, String city) {
 
@@ -56,7 +58,7 @@ final class SimulatedDealers {
     }
 
     /** @param ref of its batch, and the label of its lot */
-    record Bottle(Dealer dealer, String ref, int index, boolean diverted) {}
+    record Bottle(Dealer dealer, BatchRef ref, int index, boolean diverted) {}
 
     record Scan(Bottle bottle, int day, CheckLocation location, String address) {}
 
@@ -101,7 +103,7 @@ final class SimulatedDealers {
                 .toArray();
         double all = Arrays.stream(sizes).sum();
         return IntStream.range(0, DEALERS)
-                .mapToObj(i -> new Dealer(String.format(Locale.ROOT, "%032d", i), pick(cities), (int)
+                .mapToObj(i -> new Dealer(new PartyId(String.format(Locale.ROOT, "%032d", i)), pick(cities), (int)
                         Math.round(BOTTLES * sizes[i] / all)))
                 .toList();
     }
@@ -126,8 +128,8 @@ final class SimulatedDealers {
             }
             if (chance(0.03)) {
                 boolean diverted = !target.isEmpty() && number < DIVERTED_BOTTLES;
-                Bottle bottle =
-                        new Bottle(dealer, String.format(Locale.ROOT, "7F%03d", lot), scannedOfLot[lot]++, diverted);
+                Bottle bottle = new Bottle(
+                        dealer, new BatchRef(String.format(Locale.ROOT, "7F%03d", lot)), scannedOfLot[lot]++, diverted);
                 String bought = diverted ? target : dealer.city();
                 drink(bottle, chance(0.25) ? asGift(bought) : bought);
             }

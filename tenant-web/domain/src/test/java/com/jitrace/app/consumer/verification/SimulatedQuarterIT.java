@@ -22,6 +22,9 @@ import com.jitrace.app.goods.mark.GoodsMarkKind;
 import com.jitrace.app.goods.mark.GoodsMarkRepository;
 import com.jitrace.app.goods.mark.GoodsMarkedEvent;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.event.EventPublisher;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -148,8 +151,8 @@ class SimulatedQuarterIT {
             return APPLICATION
                     .the(GoodsMarkRepository.class)
                     .add(
-                            new GoodsMarkDetails(0, GoodsMarkKind.STOLEN, "", lot.ref(), "", "", 1, 0, 0),
-                            ItemSet.of(lot.ref(), 0, SimulatedMarket.PALLET_ITEMS - 1));
+                            new GoodsMarkDetails(0, GoodsMarkKind.STOLEN, ProductId.NONE, lot.ref(), "", "", 1, 0, 0),
+                            ItemSet.of(new BatchRef(lot.ref()), 0, SimulatedMarket.PALLET_ITEMS - 1));
         }));
     }
 
@@ -165,9 +168,9 @@ class SimulatedQuarterIT {
         return new CountedCheck(
                 new CheckedItem(
                         brand.id(),
-                        ref,
+                        new BatchRef(ref),
                         scan.item().index(),
-                        "cream",
+                        new ProductId("cream"),
                         ref,
                         facts.status(),
                         facts.saleLeaf(),
@@ -187,18 +190,18 @@ class SimulatedQuarterIT {
                 .withStatus(item.inSet() ? ItemState.CONSUMED : sold ? ItemState.SOLD : ItemState.RELEASED)
                 .withCustody(
                         lot.isRecorded()
-                                ? new ItemState.Custody(lot.partner(), "", "")
-                                : new ItemState.Custody("brand", lot.partner(), ""));
+                                ? new ItemState.Custody(new PartyId(lot.partner()), PartyId.NONE, "")
+                                : new ItemState.Custody(new PartyId("brand"), new PartyId(lot.partner()), ""));
         List<Verdict.Step> journey =
                 List.of(lot.isRecorded() ? step(sold ? "sell" : "receive", lot.market()) : step("ship", "FR-CVL"));
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
-                "brand",
-                "cream",
+                new PartyId("brand"),
+                new ProductId("cream"),
                 Optional.empty(),
                 List.of(new CertifiedAuthorisation(
                         "",
-                        "brand",
-                        lot.partner(),
+                        new PartyId("brand"),
+                        new PartyId(lot.partner()),
                         List.of("sell"),
                         List.of("*"),
                         List.of(AreaHierarchy.country(lot.market())),
@@ -226,7 +229,7 @@ class SimulatedQuarterIT {
                 territories.markets(List.of()),
                 checked.add(item)
                         ? CheckHistory.NONE
-                        : APPLICATION.the(CheckHistoryRepository.class).of(lot.ref(), item.index(), now),
+                        : APPLICATION.the(CheckHistoryRepository.class).of(new BatchRef(lot.ref()), item.index(), now),
                 false,
                 "Gift set",
                 false,
@@ -237,7 +240,7 @@ class SimulatedQuarterIT {
 
     private static Verdict.Step step(String act, String region) {
         return new Verdict.Step(
-                new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "", 0, 0, act, "", "")
+                new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), BatchRef.NONE, 0, 0, act, PartyId.NONE, PartyId.NONE)
                         .at(new ItemJourneyStep.Circumstances(0, AreaHierarchy.country(region), region, ""), 1, 1),
                 "",
                 true,
@@ -264,6 +267,7 @@ class SimulatedQuarterIT {
                 finding.kind() == AlertKind.COPY
                         && finding.goods()
                                 .ref()
+                                .value()
                                 .equals(trouble.lots().getFirst().ref())
                         && finding.goods().index() == 0;
             case DIVERSION -> isOfItsGoods(alert, trouble);

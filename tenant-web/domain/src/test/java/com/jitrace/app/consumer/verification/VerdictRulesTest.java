@@ -14,6 +14,9 @@ import com.jitrace.app.consumer.verification.Verdict.Question;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -93,7 +96,14 @@ class VerdictRulesTest {
     @Test
     void aRegionWhereASellerIsAuthorisedFits() {
         sellers = List.of(new CertifiedAuthorisation(
-                "a", "b", "c", List.of("sell"), List.of("*"), List.of("SE"), 0, Long.MAX_VALUE));
+                "a",
+                new PartyId("b"),
+                new PartyId("c"),
+                List.of("sell"),
+                List.of("*"),
+                List.of("SE"),
+                0,
+                Long.MAX_VALUE));
         assertThat(judge("SE-AB").state()).isEqualTo(VerdictState.MATCH);
         assertThat(judge("US-NY").state()).isEqualTo(VerdictState.OPEN);
     }
@@ -232,7 +242,14 @@ class VerdictRulesTest {
 
     private static CertifiedAuthorisation seller(String party, String... regions) {
         return new CertifiedAuthorisation(
-                party, "brand", party, List.of("sell"), List.of("*"), List.of(regions), 0, Long.MAX_VALUE);
+                party,
+                new PartyId("brand"),
+                new PartyId(party),
+                List.of("sell"),
+                List.of("*"),
+                List.of(regions),
+                0,
+                Long.MAX_VALUE);
     }
 
     private String said(String region, Question question) {
@@ -328,9 +345,10 @@ class VerdictRulesTest {
     }
 
     private VerdictRules judge(String region) {
-        ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(holder);
+        ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(new PartyId(holder));
         Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
-        SalesTerritoryFinder territories = new SalesTerritoryFinder("brand", "product", sheet, sellers, NOW);
+        SalesTerritoryFinder territories =
+                new SalesTerritoryFinder(new PartyId("brand"), new ProductId("product"), sheet, sellers, NOW);
         VerdictItemFacts facts = new VerdictItemFacts(
                 state,
                 "",
@@ -354,7 +372,8 @@ class VerdictRulesTest {
     }
 
     private static Verdict.Step step(String act, String region) {
-        ItemJourneyStep event = new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 9, act, "p", "")
+        ItemJourneyStep event = new ItemJourneyStep(
+                        new ItemJourneyStep.Id(1, 0), new BatchRef("7F3KQ"), 0, 9, act, new PartyId("p"), PartyId.NONE)
                 .at(
                         new ItemJourneyStep.Circumstances(
                                 0, region.isEmpty() ? "" : region.substring(0, 2), region, ""),

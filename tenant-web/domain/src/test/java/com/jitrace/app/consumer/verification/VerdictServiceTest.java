@@ -8,6 +8,7 @@ import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
@@ -90,7 +91,11 @@ class VerdictServiceTest {
         APPLICATION.the(Databases.class).inTransaction(BOTTLES.brand().id(), () -> {
             APPLICATION
                     .the(CheckHistoryRepository.class)
-                    .mark(BOTTLES.ref(), item, mark, APPLICATION.clock().millis());
+                    .mark(
+                            new BatchRef(BOTTLES.ref()),
+                            item,
+                            mark,
+                            APPLICATION.clock().millis());
             return true;
         });
     }

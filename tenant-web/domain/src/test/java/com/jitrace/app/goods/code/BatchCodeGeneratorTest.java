@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,6 @@ class BatchCodeGeneratorTest {
         for (int i = 0; i < key.length; i++) {
             key[i] = (byte) i;
         }
-        return new BatchCodeGenerator("7F3KQ", GTIN, count, key);
+        return new BatchCodeGenerator(new BatchRef("7F3KQ"), GTIN, count, key);
     }
 }

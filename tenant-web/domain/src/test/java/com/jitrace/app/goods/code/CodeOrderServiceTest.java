@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
@@ -17,7 +18,7 @@ class CodeOrderServiceTest {
 
     @Test
     void orderedCodesAreCertifiedAndCountAgainstTheLicence() {
-        String product = WINERY.product("Red wine");
+        ProductId product = WINERY.product("Red wine");
         CodeOrderService.Order order = WINERY.as(Role.BRAND_ADMIN, () -> codeOrderService.order(product, 500));
         assertThat(order).isInstanceOf(CodeOrderService.Ordered.class);
         APPLICATION.settle();
@@ -29,7 +30,7 @@ class CodeOrderServiceTest {
 
     @Test
     void moreThanTheLicenceIsNotOrderedAndAClerkOrdersNothing() {
-        String product = WINERY.product("Red wine");
+        ProductId product = WINERY.product("Red wine");
         assertThat(WINERY.as(Role.BRAND_ADMIN, () -> codeOrderService.order(product, LICENSED + 1)))
                 .isInstanceOf(CodeOrderService.NotOrdered.class);
         assertThatThrownBy(() -> WINERY.as(Role.CLERK, () -> codeOrderService.order(product, 1)))

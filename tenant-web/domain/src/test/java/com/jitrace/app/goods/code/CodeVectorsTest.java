@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class CodeVectorsTest {
     private static final int SMALL = 150;
 
     private static BatchCodeGenerator batch(int count) {
-        return new BatchCodeGenerator(REF, new Gtin(GTIN), count, key());
+        return new BatchCodeGenerator(new BatchRef(REF), new Gtin(GTIN), count, key());
     }
 
     private static byte[] key() {

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class CommitmentHasherTest {
     private static final int COUNT = 5_003;
     private static final Supplier<BatchCodeGenerator> CODES =
-            () -> new BatchCodeGenerator("7F3KQ", new Gtin("09506000134352"), COUNT, new byte[32]);
+            () -> new BatchCodeGenerator(new BatchRef("7F3KQ"), new Gtin("09506000134352"), COUNT, new byte[32]);
 
     @Test
     void severalThreadsComputeTheSameTreeAsOne() throws InterruptedException {

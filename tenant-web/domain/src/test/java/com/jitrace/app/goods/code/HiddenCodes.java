@@ -7,6 +7,6 @@ public final class HiddenCodes {
     private HiddenCodes() {}
 
     public static String of(IssuedItem item) {
-        return TestCodes.of(item.ref()).hidden(item.code()).reveal();
+        return TestCodes.of(item.ref().value()).hidden(item.code()).reveal();
     }
 }

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.catalogue.Gtin;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.rules.TestSeed;
 import com.jitrace.rules.TestSize;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ class InventedCodesIT {
         for (int i = 0; i < key.length; i++) {
             key[i] = (byte) i;
         }
-        return new BatchCodeGenerator(REF, new Gtin("09506000134352"), BatchCodeGenerator.COUNT_MAX, key);
+        return new BatchCodeGenerator(new BatchRef(REF), new Gtin("09506000134352"), BatchCodeGenerator.COUNT_MAX, key);
     }
 
     private static Tried onAllThreads(IntFunction<Callable<Tried>> parts) throws Exception {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -31,8 +33,8 @@ import org.junit.jupiter.api.Test;
 
 class ChainRefusalPredictorTest {
     private static final String REF = "T2B75";
-    private static final String BRAND = "b".repeat(32);
-    private static final String SHOP = "5".repeat(32);
+    private static final PartyId BRAND = new PartyId("b".repeat(32));
+    private static final PartyId SHOP = new PartyId("5".repeat(32));
     private static final String CASE = "c".repeat(32);
     private static final String PALLET = "a".repeat(32);
     private static final EventDetails HERE = EventDetails.none().withPlace(EventPlace.of("DE-HH"));
@@ -55,7 +57,7 @@ class ChainRefusalPredictorTest {
         on(BRAND, new ReleaseStatement(items(0, 49), Optional.empty(), HERE));
         assertThat(brand(AuthorisableAct.SHIP, 0, 49)).isEmpty();
         assertThat(brand(AuthorisableAct.SHIP, 0, 50)).containsExactly("T2B75/50 NOT_RELEASED");
-        on(BRAND, new ShipStatement(items(0, 9), SHOP, HERE));
+        on(BRAND, new ShipStatement(items(0, 9), SHOP.value(), HERE));
         assertThat(brand(AuthorisableAct.SELL, 8, 11)).containsExactly("T2B75/8-9 UNDER_WAY " + SHOP);
         on(BRAND, new SellStatement(items(20, 20), HERE));
         assertThat(brand(AuthorisableAct.SELL, 20, 20)).containsExactly("T2B75/20 SOLD");
@@ -93,7 +95,7 @@ class ChainRefusalPredictorTest {
     @Test
     void aPackedItemIsWhereItsOutermostUnitIs() {
         units.put(PALLET, unit(BRAND, SHOP, ""));
-        units.put(CASE, unit(BRAND, "", PALLET));
+        units.put(CASE, unit(BRAND, PartyId.NONE, PALLET));
         know(0, 9, heldBy(BRAND).withUnit(CASE));
         assertThat(brand(AuthorisableAct.SELL, 0, 0)).containsExactly("T2B75/0 UNDER_WAY " + SHOP);
         assertThat(shop(AuthorisableAct.RECEIVE, 0, 0)).containsExactly("T2B75/0 COMES_PACKED " + PALLET);
@@ -152,10 +154,10 @@ class ChainRefusalPredictorTest {
     }
 
     private void know(int first, int last, ItemState state) {
-        goods.know(REF, List.of(new ItemStateRun(first, last, state)));
+        goods.know(new BatchRef(REF), List.of(new ItemStateRun(first, last, state)));
     }
 
-    private void on(String author, Statement statement) {
+    private void on(PartyId author, Statement statement) {
         goods.expect(author, statement);
     }
 
@@ -167,11 +169,11 @@ class ChainRefusalPredictorTest {
         return ItemState.UNTOLD.withStatus(ItemState.ISSUED);
     }
 
-    private static ItemState heldBy(String party) {
+    private static ItemState heldBy(PartyId party) {
         return ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(party);
     }
 
-    private static PendingGoodsState.UnitState unit(String custodian, String addressee, String inside) {
+    private static PendingGoodsState.UnitState unit(PartyId custodian, PartyId addressee, String inside) {
         return new PendingGoodsState.UnitState(new ItemState.Custody(custodian, addressee, ""), inside, true);
     }
 }

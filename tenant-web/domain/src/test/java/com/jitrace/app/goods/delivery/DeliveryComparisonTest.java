@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DeliveryComparison.Scan;
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class DeliveryComparisonTest {
     @Test
     void whatIsMissingTooMuchOrUnknownIsTold() {
         DeliveryComparison comparison = DeliveryComparison.of(
-                ItemSet.of("7F3KQ", 0, 9),
+                ItemSet.of(new BatchRef("7F3KQ"), 0, 9),
                 List.of(piece(3), piece(3), piece(12), piece(12), new Scan("hello", ItemSet.NONE)),
                 List.of());
         assertThat(comparison.count()).isEqualTo(1);
@@ -25,7 +26,7 @@ class DeliveryComparisonTest {
     @Test
     void aCompleteDeliveryHasNoDifference() {
         DeliveryComparison comparison =
-                DeliveryComparison.of(ItemSet.of("7F3KQ", 0, 1), List.of(piece(1), piece(0)), List.of());
+                DeliveryComparison.of(ItemSet.of(new BatchRef("7F3KQ"), 0, 1), List.of(piece(1), piece(0)), List.of());
         assertThat(comparison.count()).isEqualTo(2);
         assertThat(comparison.differences()).isEmpty();
     }
@@ -34,8 +35,8 @@ class DeliveryComparisonTest {
     @Test
     void whatIsDamagedCameAndIsNotGood() {
         DeliveryComparison comparison = DeliveryComparison.of(
-                ItemSet.of("7F3KQ", 0, 5),
-                List.of(new Scan("case", ItemSet.of("7F3KQ", 0, 3))),
+                ItemSet.of(new BatchRef("7F3KQ"), 0, 5),
+                List.of(new Scan("case", ItemSet.of(new BatchRef("7F3KQ"), 0, 3))),
                 List.of(piece(2), piece(4)));
         assertThat(comparison.there().stretches())
                 .extracting(one -> one.first() + "-" + one.last())
@@ -46,6 +47,6 @@ class DeliveryComparisonTest {
     }
 
     private static Scan piece(int index) {
-        return new Scan("code " + index, ItemSet.of("7F3KQ", index, index));
+        return new Scan("code " + index, ItemSet.of(new BatchRef("7F3KQ"), index, index));
     }
 }

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.delivery.DamagedOrMissingGoodsReport.Kind;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.List;
@@ -74,12 +76,16 @@ class ReportedPieceStateTest {
 
     private static DamagedOrMissingGoodsReport.Subject subject(Kind kind, boolean held) {
         return new DamagedOrMissingGoodsReport.Subject(
-                kind, "winery", "shop", new ItemNumberRange("7F3KQ", 57, 59), held);
+                kind,
+                new PartyId("winery"),
+                new PartyId("shop"),
+                new ItemNumberRange(new BatchRef("7F3KQ"), 57, 59),
+                held);
     }
 
     private static ItemState held(String custodian, String addressee) {
         return ItemState.UNTOLD
                 .withStatus(ItemState.RELEASED)
-                .withCustody(new ItemState.Custody(custodian, addressee, "DE-HH"));
+                .withCustody(new ItemState.Custody(new PartyId(custodian), new PartyId(addressee), "DE-HH"));
     }
 }

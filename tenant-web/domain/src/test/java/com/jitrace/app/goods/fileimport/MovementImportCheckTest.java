@@ -9,6 +9,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.importing.ImportFileCheck;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -190,7 +191,9 @@ class MovementImportCheckTest {
             for (Code code : codes) {
                 int index = ISSUED.indexOf(code);
                 if (index >= 0) {
-                    found.put(code, new IssuedItem(code, BRAND, "p", new Gtin("09506000149271"), index, 10));
+                    found.put(
+                            code,
+                            new IssuedItem(code, BRAND, new ProductId("p"), new Gtin("09506000149271"), index, 10));
                 }
             }
             return found;
@@ -205,7 +208,7 @@ class MovementImportCheckTest {
 
         @Override
         public boolean hasBatch(String text) {
-            return text.startsWith(ISSUED.getFirst().ref());
+            return text.startsWith(ISSUED.getFirst().ref().value());
         }
 
         private static int differences(String a, String b) {

@@ -18,6 +18,7 @@ import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.governance.AuthorisationService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -65,7 +66,7 @@ class MovementImportServiceTest {
     }
 
     private static String status(TestChannel wine, String ref, int index) {
-        return wine.asBrand(() -> APPLICATION.the(VisibleItemService.class).find(ref, index))
+        return wine.asBrand(() -> APPLICATION.the(VisibleItemService.class).find(new BatchRef(ref), index))
                 .orElseThrow()
                 .state()
                 .status();

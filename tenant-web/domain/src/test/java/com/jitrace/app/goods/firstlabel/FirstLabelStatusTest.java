@@ -11,6 +11,7 @@ import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintOrderStepResult;
 import com.jitrace.app.goods.printing.PrintRequest;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
@@ -137,7 +138,15 @@ class FirstLabelStatusTest {
         PrintOrderStepResult<PrintOrderService.Ordered> outcome = fresh(() -> APPLICATION
                 .the(PrintOrderService.class)
                 .order(new PrintRequest(
-                        now().ref(), 0, Optional.of(labels - 1), "", LabelFormat.CSV, Optional.empty(), "", "", "")));
+                        now().ref(),
+                        0,
+                        Optional.of(labels - 1),
+                        "",
+                        LabelFormat.CSV,
+                        Optional.empty(),
+                        "",
+                        PartyId.NONE,
+                        "")));
         return ((PrintOrderStepResult.Done<PrintOrderService.Ordered>) outcome)
                 .value()
                 .approval();

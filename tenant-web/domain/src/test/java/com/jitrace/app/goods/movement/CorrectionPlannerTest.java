@@ -10,6 +10,7 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestChannel;
 import java.util.List;
@@ -31,7 +32,7 @@ class CorrectionPlannerTest {
                 (RecordingResult.Waiting) record(new CorrectRecordCommand(shipment, Optional.empty()));
 
         assertThat(partly.items()).isEqualTo(4);
-        assertThat(partly.leftOut()).containsExactly(ItemRangeOrUnit.items(wine.ref(), 2, 3));
+        assertThat(partly.leftOut()).containsExactly(ItemRangeOrUnit.items(new BatchRef(wine.ref()), 2, 3));
         assertThat(acts(0)).containsExactly("release", "ship", "correct");
         assertThat(acts(2)).containsExactly("release", "ship", "receive");
         assertThat(record(new CorrectRecordCommand(shipment, Optional.empty())).toString())

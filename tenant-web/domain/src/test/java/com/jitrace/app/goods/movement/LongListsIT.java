@@ -9,6 +9,7 @@ import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -53,8 +54,8 @@ class LongListsIT {
         String ref = brand.codes(brand.product("Sold"), rows);
         brand.as(
                 Role.BRAND_ADMIN,
-                () -> movementService.record(
-                        new ReleaseRangeCommand(new GoodsSelection.Range(ref, 0, rows - 1), Optional.empty())));
+                () -> movementService.record(new ReleaseRangeCommand(
+                        new GoodsSelection.Range(new BatchRef(ref), 0, rows - 1), Optional.empty())));
         application.settle();
         ItemCodeAccessService.RevealedCodes codes = TestCodes.of(ref);
         long now = application.clock().millis();

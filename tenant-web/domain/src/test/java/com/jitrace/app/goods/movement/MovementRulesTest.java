@@ -17,6 +17,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.importing.ImportResult;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -92,12 +93,12 @@ class MovementRulesTest {
         assertThat(refused(wine.shop(), "COUNTED_RECEIPT receive [3]", receive))
                 .isEqualTo(new DeliveryReceiptService.NotReceived(List.of(REFUSAL)));
         assertThat(wine.asShop(discrepancySettlementService::all))
-                .noneMatch(one -> one.ref().equals(wine.ref()));
+                .noneMatch(one -> one.ref().value().equals(wine.ref()));
         assertThat(receive.get()).isInstanceOf(DeliveryReceiptService.Received.class);
         APPLICATION.settle();
 
         String report = wine.asShop(discrepancySettlementService::all).stream()
-                .filter(one -> one.ref().equals(wine.ref()))
+                .filter(one -> one.ref().value().equals(wine.ref()))
                 .findFirst()
                 .orElseThrow()
                 .report();
@@ -155,7 +156,7 @@ class MovementRulesTest {
         assertThat(asked()).containsExactly("GATE receive [1]");
         assertThat(newest(gate).words()).isEqualTo(SENTENCE);
         WORKS.settle();
-        assertThat(WORKS.holder(0)).isEmpty();
+        assertThat(WORKS.holder(0).value()).isEmpty();
         Supplier<GateReturnService.Outcome> sendBack = () -> WORKS.clerk(
                 GateReturnService.class, gateReturnService -> gateReturnService.sendBack(WORKS.ref + "/0", "unwanted"));
         assertThat(refused(WORKS.maker, "GATE ship [1]", sendBack))
@@ -177,7 +178,7 @@ class MovementRulesTest {
                 () -> WORKS.clerk(GateReturnService.class, gateReturnService -> gateReturnService.open(unit));
         assertThat(refused(WORKS.maker, "GATE receive [4]", open)).isEqualTo(new GateReturnService.NotCleared(REFUSAL));
         WORKS.settle();
-        assertThat(WORKS.holder(2)).isEmpty();
+        assertThat(WORKS.holder(2).value()).isEmpty();
 
         assertThat(open.get()).isEqualTo(new GateReturnService.Cleared(4, 0));
     }
@@ -215,7 +216,7 @@ class MovementRulesTest {
         String gate = WORKS.gate(SamplingPlan.NOTHING);
         assertThat(List.of(WORKS.scan(gate, WORKS.code(6)), WORKS.scan(gate, WORKS.code(7))))
                 .containsOnly("ACCEPT");
-        String brake = WORKS.maker.product("Brake");
+        ProductId brake = WORKS.maker.product("Brake");
         String code = WORKS.codes(WORKS.maker.codes(brake, 1), 1).getFirst();
         WORKS.admin(
                 BillOfMaterialService.class,
@@ -225,7 +226,7 @@ class MovementRulesTest {
         AssemblyService.Scanned bench =
                 new AssemblyService.Scanned(code, List.of(), List.of(new AssemblyRecorder.Amount("L-7", 2)));
         AssemblyRecorder.Flow made = new AssemblyRecorder.Flow(CountedPartsStatement.Flow.IN, 10, Optional.empty());
-        String bolt = WORKS.maker.product("Bolt");
+        ProductId bolt = WORKS.maker.product("Bolt");
 
         atBench("assemble [1, 2]", assemblyService -> assemblyService.assemble(bench, true, PLACE));
         atBench("disassemble [1, 2]", assemblyService -> assemblyService.takeOut(bench, PLACE));

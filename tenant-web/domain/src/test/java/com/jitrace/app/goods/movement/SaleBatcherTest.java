@@ -12,6 +12,7 @@ import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.limit.group.GroupCommit;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -360,7 +361,7 @@ class SaleBatcherTest {
     private SellGoodsCommand command(Sale sale) {
         return new SellGoodsCommand(
                 sale.byNumber()
-                        ? new GoodsSelection.Range(channel.ref(), sale.item(), sale.item())
+                        ? new GoodsSelection.Range(new BatchRef(channel.ref()), sale.item(), sale.item())
                         : new GoodsSelection.Codes(List.of(channel.code(sale.item()))),
                 sale.where());
     }

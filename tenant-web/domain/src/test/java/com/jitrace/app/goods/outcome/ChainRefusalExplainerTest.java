@@ -3,6 +3,7 @@ package com.jitrace.app.goods.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.outcome.ChainRefusalExplainer.Finding;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.chain.entry.EventDetails;
 import com.jitrace.chain.entry.EventGoods;
 import com.jitrace.chain.entry.IndexRanges;
@@ -22,10 +23,11 @@ class ChainRefusalExplainerTest {
     @Test
     void theGoodsOfTheRefusedEntryAreNamedWithWhatWasFound() {
         assertThat(ChainRefusalExplainer.said("entry 0: an item is issued, not released", STATEMENTS))
-                .contains(new ChainRefusalExplainer.Said(Finding.ISSUED, ItemRangeOrUnit.items("T2B75", 12, 59), true));
+                .contains(new ChainRefusalExplainer.Said(
+                        Finding.ISSUED, ItemRangeOrUnit.items(new BatchRef("T2B75"), 12, 59), true));
         assertThat(ChainRefusalExplainer.said("entry 1: an item is released, not sold", STATEMENTS))
-                .contains(
-                        new ChainRefusalExplainer.Said(Finding.NOT_SOLD, ItemRangeOrUnit.items("T2B75", 7, 7), false));
+                .contains(new ChainRefusalExplainer.Said(
+                        Finding.NOT_SOLD, ItemRangeOrUnit.items(new BatchRef("T2B75"), 7, 7), false));
         assertThat(ChainRefusalExplainer.said("entry 2: unit " + ID + " is inside another", STATEMENTS))
                 .contains(new ChainRefusalExplainer.Said(Finding.PACKED, ItemRangeOrUnit.unit(ID), false));
     }

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.outcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class MovementRefusalTest {
     @Test
     void itsArgumentsFollowThoseOfBlockedGoods() {
         MovementRefusal refusal = MovementObstacle.of(
-                        MovementRefusalReason.UNDER_WAY, ItemRangeOrUnit.items("7F3KQ", 0, 2), "Merchant")
+                        MovementRefusalReason.UNDER_WAY, ItemRangeOrUnit.items(new BatchRef("7F3KQ"), 0, 2), "Merchant")
                 .refusal()
                 .withArguments(18);
 

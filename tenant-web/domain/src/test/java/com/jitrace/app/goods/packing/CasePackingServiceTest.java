@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.SubmissionGoodsService;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.sync.outbox.Outbox;
@@ -37,7 +38,7 @@ class CasePackingServiceTest {
         String ref = wine.brand().codes(wine.product(), 600);
 
         CasePackingService.Packed packed =
-                (CasePackingService.Packed) pack(new GoodsSelection.Range(ref, 0, 597), 6, true);
+                (CasePackingService.Packed) pack(new GoodsSelection.Range(new BatchRef(ref), 0, 597), 6, true);
         APPLICATION.settle();
 
         assertThat(packed).isEqualTo(new CasePackingService.Packed(598, 100, packed.pallet()));

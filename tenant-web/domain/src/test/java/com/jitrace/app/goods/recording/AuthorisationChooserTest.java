@@ -2,6 +2,8 @@ package com.jitrace.app.goods.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.List;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorisationChooserTest {
     private static final AuthorisationChooser.RequiredScope SALE = new AuthorisationChooser.RequiredScope(
-            AuthorisableAct.SELL, Set.of("p"), PlaceInput.read("DE-HH", ""), 100);
+            AuthorisableAct.SELL, Set.of(new ProductId("p")), PlaceInput.read("DE-HH", ""), 100);
 
     @Test
     void theAuthorisationThatFitsIsChosen() {
@@ -43,16 +45,25 @@ class AuthorisationChooserTest {
     @Test
     void whoWasNeverAuthorisedHasNone() {
         assertThat(chosen()).isEmpty();
-        assertThat(AuthorisationChooser.authorisation(List.of(auth("a", "sell", "*", "*", 0)), "another", SALE))
+        assertThat(AuthorisationChooser.authorisation(
+                        List.of(auth("a", "sell", "*", "*", 0)), new PartyId("another"), SALE))
                 .isEmpty();
     }
 
     private static Optional<String> chosen(CertifiedAuthorisation... all) {
-        return AuthorisationChooser.authorisation(List.of(all), "me", SALE).map(CertifiedAuthorisation::id);
+        return AuthorisationChooser.authorisation(List.of(all), new PartyId("me"), SALE)
+                .map(CertifiedAuthorisation::id);
     }
 
     private static CertifiedAuthorisation auth(String id, String act, String product, String region, long from) {
         return new CertifiedAuthorisation(
-                id, "brand", "me", List.of(act), List.of(product), List.of(region), from, 1_000);
+                id,
+                new PartyId("brand"),
+                new PartyId("me"),
+                List.of(act),
+                List.of(product),
+                List.of(region),
+                from,
+                1_000);
     }
 }

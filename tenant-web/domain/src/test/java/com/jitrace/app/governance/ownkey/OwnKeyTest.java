@@ -7,6 +7,8 @@ import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.governance.ownkey.OwnKeySignatureService.SigningRequest;
 import com.jitrace.app.governance.tier.PartnerAdmissionService;
 import com.jitrace.app.governance.tier.PartnerForm;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class OwnKeyTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Keyholder");
-    private static final String WINE = BRAND.product("Wine");
+    private static final ProductId WINE = BRAND.product("Wine");
     private static final SecretKey FIRST = SecretKey.ofSeed(new byte[32]);
     private static final SecretKey SECOND = SecretKey.ofSeed(Arrays.copyOf(new byte[] {2}, 32));
 
@@ -64,7 +66,9 @@ class OwnKeyTest {
 
     private long order() {
         String ref = BRAND.codes(WINE, 10);
-        return admin(() -> codeOrderService.find(ref)).orElseThrow().outboxId();
+        return admin(() -> codeOrderService.find(new BatchRef(ref)))
+                .orElseThrow()
+                .outboxId();
     }
 
     private static OutboxMessage.State state(long submission) {
@@ -118,7 +122,7 @@ class OwnKeyTest {
         var admitted = (PartnerAdmissionService.Admitted)
                 settled(() -> APPLICATION.the(PartnerAdmissionService.class).admit("", form));
         assertThat(admin(ownKeySignatureService::waiting).getFirst().names())
-                .containsEntry(admitted.party(), form.name());
+                .containsEntry(admitted.party().value(), form.name());
         settled(() -> signFirst(FIRST));
         assertThat(state(admitted.submission())).isEqualTo(OutboxMessage.State.FINAL);
     }

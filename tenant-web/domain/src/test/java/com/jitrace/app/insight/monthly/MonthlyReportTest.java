@@ -22,6 +22,8 @@ import com.jitrace.app.goods.movement.command.MovementCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.monthly.MonthlyReport.Line;
 import com.jitrace.app.insight.monthly.MonthlyReport.PartnerTrade;
 import com.jitrace.app.insight.monthly.MonthlyReport.Scans;
@@ -133,7 +135,14 @@ class MonthlyReportTest {
     private static CountedCheck check(int item, LocalDate day, CheckCountIncrement addition) {
         return new CountedCheck(
                 new CheckedItem(
-                        BRAND, CHANNEL.ref(), item, CHANNEL.product(), "", "released", 0, ItemExpectedLocation.UNKNOWN),
+                        BRAND,
+                        new BatchRef(CHANNEL.ref()),
+                        item,
+                        CHANNEL.product(),
+                        "",
+                        "released",
+                        0,
+                        ItemExpectedLocation.UNKNOWN),
                 day.toEpochDay(),
                 addition,
                 "",
@@ -225,7 +234,7 @@ class MonthlyReportTest {
                                 measure -> measure == Measure.SHIPPED ? 98_765_432_100L : 7_654_321L))),
                 1_000);
         List<BusinessSummary.Dealer> dealers =
-                Collections.nCopies(3, new BusinessSummary.Dealer("", name, trade.measures()));
+                Collections.nCopies(3, new BusinessSummary.Dealer(PartyId.NONE, name, trade.measures()));
         BusinessSummary year = new BusinessSummary(
                 trade.measures(),
                 Collections.nCopies(12, new BusinessSummary.Month(MONTH, trade.measures())),

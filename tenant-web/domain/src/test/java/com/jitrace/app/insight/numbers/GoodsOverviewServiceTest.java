@@ -38,7 +38,7 @@ class GoodsOverviewServiceTest {
                         "DE-HH",
                         atShop.plus(shipped)));
         assertThat(wine.asBrand(() -> goodsOverviewService.read(month, BookGrouping.PARTY)))
-                .containsEntry(wine.shop().party(wine.brand()), atShopOrComing.plus(shipped));
+                .containsEntry(wine.shop().party(wine.brand()).value(), atShopOrComing.plus(shipped));
         assertThat(wine.asBrand(() -> goodsOverviewService.byProduct(month)).values())
                 .containsExactly(atShopOrComing.plus(shipped).plus(Measure.IN_STOCK, 30));
         assertThat(wine.asShop(() -> goodsOverviewService.byProduct(month)).values())

@@ -8,6 +8,8 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.packing.CasePackingService;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
@@ -52,14 +54,14 @@ class GoodsListQueriesTest {
         assertThat(wine.asShop(this::rows))
                 .extracting(GoodsRow::items, GoodsRow::movable)
                 .containsExactly(tuple(18, true), tuple(10, true));
-        assertThat(wine.asBrand(() ->
-                        goodsListQueries.items(new GoodsFilter(wine.ref(), "", "", "DE", GoodsFilter.Stage.SOLD))))
+        assertThat(wine.asBrand(() -> goodsListQueries.items(
+                        new GoodsFilter(wine.ref(), ProductId.NONE, "", "DE", GoodsFilter.Stage.SOLD))))
                 .isEqualTo(2);
-        assertThat(wine.asBrand(
-                        () -> goodsListQueries.items(new GoodsFilter("%", "", "", "", GoodsFilter.Stage.CURRENT))))
+        assertThat(wine.asBrand(() -> goodsListQueries.items(
+                        new GoodsFilter("%", ProductId.NONE, "", "", GoodsFilter.Stage.CURRENT))))
                 .isZero();
-        assertThat(wine.asBrand(
-                        () -> goodsListQueries.items(new GoodsFilter("酒", "酒", "酒", "酒", GoodsFilter.Stage.CURRENT))))
+        assertThat(wine.asBrand(() -> goodsListQueries.items(
+                        new GoodsFilter("酒", new ProductId("酒"), "酒", "酒", GoodsFilter.Stage.CURRENT))))
                 .isZero();
         assertThatThrownBy(() -> wine.brand().as(Role.CLERK, this::rows)).isInstanceOf(AccessDeniedException.class);
     }
@@ -111,7 +113,7 @@ class GoodsListQueriesTest {
                 .record(new ReleaseGoodsCommand(wine.items(65, 79), Optional.empty()))));
 
         assertThat(wine.asBrand(APPLICATION.the(ProductListQueries.class)::unreleased))
-                .containsEntry(wine.ref(), new ProductListQueries.Unreleased(80, 99, 5));
+                .containsEntry(new BatchRef(wine.ref()), new ProductListQueries.Unreleased(80, 99, 5));
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.lot.LotService;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.PackGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -39,7 +40,7 @@ class PartlySoldCaseTest {
                 .the(Databases.class)
                 .readOnly(
                         WINE.brand().id(),
-                        () -> APPLICATION.the(ReadModelQueries.class).state(WINE.ref(), 0))
+                        () -> APPLICATION.the(ReadModelQueries.class).state(new BatchRef(WINE.ref()), 0))
                 .unit());
         WINE.ship(box);
         WINE.receive(box);
@@ -88,7 +89,7 @@ class PartlySoldCaseTest {
                         .the(PrintedLotNumberLookup.class)
                         .among(
                                 List.of(sold),
-                                APPLICATION.the(GoodsNameQueries.class).products(List.of(WINE.ref())))))
+                                APPLICATION.the(GoodsNameQueries.class).products(List.of(new BatchRef(WINE.ref()))))))
                 .containsEntry(sold, Set.of(TestChannel.LOT));
     }
 

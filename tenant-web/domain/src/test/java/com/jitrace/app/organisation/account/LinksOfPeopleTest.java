@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.session.UserSessionRepository;
 import com.jitrace.app.testing.TestApplication;
@@ -149,7 +150,7 @@ class LinksOfPeopleTest {
 
     private static ApprovalService.Decision approve(String ref, SignedInUser asker, SignedInUser decider) {
         CodeExportService.Asked asked = (CodeExportService.Asked) APPLICATION.as(
-                asker, () -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
+                asker, () -> APPLICATION.the(CodeExportService.class).askForAll(new BatchRef(ref), "csv"));
         ApprovalService.Decision decision = APPLICATION.as(
                 decider,
                 () -> APPLICATION

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.goods.code.CodeDownloadService;
 import com.jitrace.app.goods.code.CodeExportService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.AccessDeniedException;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.ApiKeyService;
@@ -102,7 +103,7 @@ class FactorsIT {
 
     @Test
     void exportsRecallsKeysAndPeopleNeedItAgain() {
-        String ref = BRAND.codes(BRAND.product("Guarded"), 10);
+        BatchRef ref = new BatchRef(BRAND.codes(BRAND.product("Guarded"), 10));
         CodeExportService codeExportService = APPLICATION.the(CodeExportService.class);
         String request = ((CodeExportService.Asked)
                         BRAND.as(Role.BRAND_USER, () -> codeExportService.askForAll(ref, "csv")))

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.fileimport.MovementImporter;
 import com.jitrace.app.goods.lot.LotImporter;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportRowChange.RowEffect;
 import com.jitrace.app.organisation.job.JobService;
@@ -72,7 +73,7 @@ class FileImportServiceTest {
                 .isEqualTo(commitByJob(sales(rows), true).job());
         APPLICATION.settle();
         assertThat(((ImportResult.Receipt) look(id)).leftOut()).containsExactly(3);
-        assertThat(asBrand(() -> APPLICATION.the(VisibleItemService.class).find(wine.ref(), 1))
+        assertThat(asBrand(() -> APPLICATION.the(VisibleItemService.class).find(new BatchRef(wine.ref()), 1))
                         .orElseThrow()
                         .state()
                         .status())

@@ -2,6 +2,7 @@ package com.jitrace.app.organisation.key;
 
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
@@ -19,7 +20,8 @@ class MasterKeyCheckerTest {
     void aKeyFileOfAnotherInstallationIsFoundOut() {
         Organisation brand = organisationDirectory.register(Organisation.Kind.BRAND, "Keys of its own", null, "");
         databases.inTransaction(
-                brand.id(), () -> application.the(Keyring.class).wrapBatchKey(brand.id(), "AAAAA", new byte[32]));
+                brand.id(),
+                () -> application.the(Keyring.class).wrapBatchKey(brand.id(), new BatchRef("AAAAA"), new byte[32]));
         application.the(MasterKeyChecker.class).check();
         byte[] other = new byte[KeyEncryptionKey.BYTES];
         new SecureRandom().nextBytes(other);

@@ -12,6 +12,7 @@ import com.jitrace.app.governance.ApplicantStatusService;
 import com.jitrace.app.governance.BrandApplicationDecisionService;
 import com.jitrace.app.governance.BrandApplicationForm;
 import com.jitrace.app.governance.BrandApplicationService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.AccountMailSettings;
 import com.jitrace.app.organisation.account.MailPreferenceService;
 import com.jitrace.app.organisation.account.PasswordLinkService;
@@ -117,7 +118,7 @@ class MailIT {
     void eachPersonGetsWhatWasChosenWhenItWasChosen() {
         SignedInUser eva = reader("eva@post.example");
         String ref = BRAND.codes(BRAND.product("Mailed"), 10);
-        APPLICATION.as(ADMIN, () -> APPLICATION.the(CodeExportService.class).askForAll(ref, "csv"));
+        APPLICATION.as(ADMIN, () -> APPLICATION.the(CodeExportService.class).askForAll(new BatchRef(ref), "csv"));
         assertThat(last("eva@post.example").plain()).contains("Waits for your approval: Export of codes " + ref);
         tell(eva, "quality.told", "<img src=x>\r\nBcc: x@post.example");
         assertThat(last("eva@post.example").html()).contains("&lt;img src=x>  Bcc");

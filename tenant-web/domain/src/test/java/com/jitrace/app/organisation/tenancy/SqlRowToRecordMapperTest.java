@@ -3,6 +3,9 @@ package com.jitrace.app.organisation.tenancy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.testing.TestSessions;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,8 @@ class SqlRowToRecordMapperTest {
 
     private record Total(long items) {}
 
+    private record Holding(PartyId party, Optional<ProductId> product, BatchRef ref) {}
+
     @Test
     void componentsTakeTheColumnsOfTheirNames() {
         OrganisationId id = new OrganisationId("a".repeat(32));
@@ -30,6 +35,26 @@ class SqlRowToRecordMapperTest {
         assertThat(read(query, Member.class))
                 .containsExactly(
                         new Member(id, Organisation.Kind.BRAND, 7, true, Optional.of("a.example"), Optional.empty()));
+    }
+
+    @Test
+    void idsAreBoundAndReadWithTheirTypes() {
+        Holding holding = new Holding(
+                new PartyId("a".repeat(32)), Optional.of(new ProductId("b".repeat(32))), new BatchRef("7F3KQ"));
+        Sql query = Sql.of(
+                "SELECT ? AS party, ? AS product, ? AS ref",
+                holding.party(),
+                holding.product().orElseThrow(),
+                holding.ref());
+
+        assertThat(read(query, Holding.class)).containsExactly(holding);
+    }
+
+    @Test
+    void anIdThatTheColumnCannotHoldFindsNothing() {
+        Sql query = Sql.of("SELECT COUNT(*) AS items FROM party WHERE id = ?", new PartyId("茅台"));
+
+        assertThat(read(query, Total.class)).containsExactly(new Total(0));
     }
 
     @Test

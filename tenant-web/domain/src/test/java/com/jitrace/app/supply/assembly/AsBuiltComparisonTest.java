@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.AssemblyItemAndPartsState;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -18,10 +21,10 @@ import org.junit.jupiter.api.Test;
 class AsBuiltComparisonTest {
     private static final OrganisationId MAKER = new OrganisationId("a".repeat(32));
     private static final OrganisationId OTHER = new OrganisationId("b".repeat(32));
-    private static final String CAR = "c".repeat(32);
-    private static final String WHEEL = "d".repeat(32);
-    private static final String SCREW = "e".repeat(32);
-    private static final String OIL = "f".repeat(32);
+    private static final ProductId CAR = new ProductId("c".repeat(32));
+    private static final ProductId WHEEL = new ProductId("d".repeat(32));
+    private static final ProductId SCREW = new ProductId("e".repeat(32));
+    private static final ProductId OIL = new ProductId("f".repeat(32));
     private static final String LOT = "1".repeat(32);
     private static final BillOfMaterialView BILL = new BillOfMaterialView(
             CAR,
@@ -31,11 +34,11 @@ class AsBuiltComparisonTest {
                     new BillOfMaterialView.Line(SCREW, 20, TracingMode.LOT),
                     new BillOfMaterialView.Line(OIL, 5, TracingMode.NONE)));
     private static final ItemState HERE =
-            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian("me");
+            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(new PartyId("me"));
 
     private final List<AssemblyItemAndPartsState.Piece> parts = new ArrayList<>();
     private final List<AssemblyItemAndPartsState.Counted> counted = new ArrayList<>();
-    private final Map<String, Long> inside = new HashMap<>();
+    private final Map<ProductId, Long> inside = new HashMap<>();
     private AssemblyItemAndPartsState.Piece item = piece("CAR", CAR, HERE);
     private BillOfMaterialView bill = BILL;
 
@@ -54,7 +57,8 @@ class AsBuiltComparisonTest {
         wheels(3);
         assertThat(build(true).refusals())
                 .containsExactlyInAnyOrder(
-                        new MovementRefusal(WHEEL, "assembly.missing"), new MovementRefusal(SCREW, "assembly.missing"));
+                        new MovementRefusal(WHEEL.value(), "assembly.missing"),
+                        new MovementRefusal(SCREW.value(), "assembly.missing"));
         assertThat(build(false).refusals()).isEmpty();
         assertThat(build(false).lines().stream().mapToLong(AsBuiltComparison.Line::missing))
                 .containsExactlyInAnyOrder(1L, 20L);
@@ -79,7 +83,7 @@ class AsBuiltComparisonTest {
         assertThat(codes()).contains("assembly.surplus");
         counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, WHEEL, 1, 100));
         assertThat(codes()).contains("assembly.not-counted");
-        counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, "", 1, 100));
+        counted.set(0, new AssemblyItemAndPartsState.Counted(LOT, ProductId.NONE, 1, 100));
         assertThat(codes()).contains("assembly.lot-unknown");
     }
 
@@ -150,12 +154,12 @@ class AsBuiltComparisonTest {
         }
     }
 
-    private static AssemblyItemAndPartsState.Piece piece(String code, String product, ItemState state) {
+    private static AssemblyItemAndPartsState.Piece piece(String code, ProductId product, ItemState state) {
         return piece(code, product, state, MAKER, true);
     }
 
     private static AssemblyItemAndPartsState.Piece piece(
-            String code, String product, ItemState state, OrganisationId brand, boolean held) {
-        return new AssemblyItemAndPartsState.Piece(code, "7F3KQ", 1, product, brand, state, held);
+            String code, ProductId product, ItemState state, OrganisationId brand, boolean held) {
+        return new AssemblyItemAndPartsState.Piece(code, new BatchRef("7F3KQ"), 1, product, brand, state, held);
     }
 }

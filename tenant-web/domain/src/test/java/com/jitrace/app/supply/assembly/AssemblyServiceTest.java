@@ -11,6 +11,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class AssemblyServiceTest {
     private final TestWorks works = new TestWorks(6);
-    private final String brake = works.maker.product("Brake");
+    private final ProductId brake = works.maker.product("Brake");
     private final List<String> brakes = works.codes(works.maker.codes(brake, 3), 3);
 
     @Test
@@ -112,7 +113,7 @@ class AssemblyServiceTest {
     void aRecalledPartStopsTheItemTwoLevelsAbove() {
         stockSeals();
         bill(2);
-        String bicycle = works.maker.product("Bicycle");
+        ProductId bicycle = works.maker.product("Bicycle");
         String batch = works.maker.codes(bicycle, 1);
         String code = works.codes(batch, 1).getFirst();
         works.admin(
@@ -127,7 +128,7 @@ class AssemblyServiceTest {
                 works.clerk(AssemblyService.class, assemblyService -> assemblyService.assemble(bench, true, PLACE)));
         assertThat(check(code)).isEmpty();
 
-        recall(works.ref);
+        recall(works.ref.value());
         assertThat(ship(code)).containsExactly("capture.blocked-parts");
         recall(batch);
         assertThat(ship(code)).as("now it goes only back").containsExactly("capture.only-back");
@@ -135,7 +136,7 @@ class AssemblyServiceTest {
 
     @Test
     void aHeldLotOfCountedPiecesStopsTheItem() {
-        String bolt = works.maker.product("Bolt");
+        ProductId bolt = works.maker.product("Bolt");
         works.admin(
                 BillOfMaterialService.class,
                 billOfMaterialService -> billOfMaterialService.save(

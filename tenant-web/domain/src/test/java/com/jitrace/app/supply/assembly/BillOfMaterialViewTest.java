@@ -2,13 +2,16 @@ package com.jitrace.app.supply.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.TracingMode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BillOfMaterialViewTest {
-    private static final BillOfMaterialView.Line WHEEL = new BillOfMaterialView.Line("w", 4, TracingMode.PIECE);
-    private static final BillOfMaterialView.Line OIL = new BillOfMaterialView.Line("o", 5, TracingMode.NONE);
+    private static final BillOfMaterialView.Line WHEEL =
+            new BillOfMaterialView.Line(new ProductId("w"), 4, TracingMode.PIECE);
+    private static final BillOfMaterialView.Line OIL =
+            new BillOfMaterialView.Line(new ProductId("o"), 5, TracingMode.NONE);
 
     @Test
     void nothingIsShownUnlessSomebodySaysSo() {
@@ -24,6 +27,6 @@ class BillOfMaterialViewTest {
     }
 
     private static BillOfMaterialView bill(BillOfMaterialView.Line... lines) {
-        return new BillOfMaterialView("car", 0, List.of(lines));
+        return new BillOfMaterialView(new ProductId("car"), 0, List.of(lines));
     }
 }

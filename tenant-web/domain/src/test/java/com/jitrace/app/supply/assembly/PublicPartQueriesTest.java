@@ -2,6 +2,9 @@ package com.jitrace.app.supply.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -27,7 +30,7 @@ class PublicPartQueriesTest {
             APPLICATION.the(OrganisationDirectory.class).prepare();
     private static final String PARTY = "b".repeat(32);
     private static final String SUPPLIER = "c".repeat(32);
-    private static final String GEARBOX = "0".repeat(32);
+    private static final ProductId GEARBOX = new ProductId("0".repeat(32));
     private static final String SHAFT = "1".repeat(32);
     private static final String SCREW = "2".repeat(32);
     private static final String SEAL = "3".repeat(32);
@@ -52,7 +55,7 @@ class PublicPartQueriesTest {
         write("DELETE FROM bill_of_material");
         write("DELETE FROM part_hold");
         write("DELETE FROM product");
-        product(GEARBOX, "Gearbox");
+        product(GEARBOX.value(), "Gearbox");
         product(SHAFT, "Shaft");
         product(SCREW, "Screw");
         product(SEAL, "Seal");
@@ -171,7 +174,7 @@ class PublicPartQueriesTest {
         long begun = System.nanoTime();
         DATABASES.inTransaction(BRAND, () -> {
             for (int i = 0; i < ROUNDS; i++) {
-                APPLICATION.the(PublicPartQueries.class).in(GEARBOX, "9F3KQ", index, PARTY);
+                APPLICATION.the(PublicPartQueries.class).in(GEARBOX, new BatchRef("9F3KQ"), index, new PartyId(PARTY));
             }
             return true;
         });
@@ -179,7 +182,7 @@ class PublicPartQueriesTest {
     }
 
     private static BillOfMaterialView.Line line(String part, TracingMode tracing, boolean shown) {
-        return new BillOfMaterialView.Line(part, 8, tracing, shown);
+        return new BillOfMaterialView.Line(new ProductId(part), 8, tracing, shown);
     }
 
     private void save(BillOfMaterialView.Line... lines) {
@@ -197,7 +200,10 @@ class PublicPartQueriesTest {
 
     private static List<PublicPartView> inside(int index) {
         return DATABASES.inTransaction(
-                BRAND, () -> APPLICATION.the(PublicPartQueries.class).in(GEARBOX, "9F3KQ", index, PARTY));
+                BRAND,
+                () -> APPLICATION
+                        .the(PublicPartQueries.class)
+                        .in(GEARBOX, new BatchRef("9F3KQ"), index, new PartyId(PARTY)));
     }
 
     private static Condition condition(int index, String name) {
@@ -213,7 +219,7 @@ class PublicPartQueriesTest {
         return TestSessions.inTransaction(
                 BRAND, session -> (Boolean)
                         session.createNativeQuery("SELECT shows_parts FROM product WHERE id = :id", Boolean.class)
-                                .setParameter("id", GEARBOX)
+                                .setParameter("id", GEARBOX.value())
                                 .getSingleResult());
     }
 

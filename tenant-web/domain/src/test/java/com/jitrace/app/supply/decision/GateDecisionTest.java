@@ -3,6 +3,7 @@ package com.jitrace.app.supply.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GateScanFacts.Known;
 import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
 import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
@@ -16,8 +17,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class GateDecisionTest {
-    private static final String BRAKE = "1".repeat(32);
-    private static final String SENSOR = "2".repeat(32);
+    private static final ProductId BRAKE = new ProductId("1".repeat(32));
+    private static final ProductId SENSOR = new ProductId("2".repeat(32));
     private static final String STRANGE = "3".repeat(32);
     private static final GatePartNumberCoverage EXPECTED = new GatePartNumberCoverage(Set.of(BRAKE), Set.of(SENSOR));
     private static final Warnings NONE = new Warnings(false, false);
@@ -36,7 +37,7 @@ class GateDecisionTest {
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.MISTYPED));
         assertThat(judged(new GateScanFacts.Unknown()))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.UNKNOWN));
-        assertThat(judged(new Known(STRANGE, Whereabouts.ARRIVING, true, true, NONE)))
+        assertThat(judged(new Known(new ProductId(STRANGE), Whereabouts.ARRIVING, true, true, NONE)))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.WRONG_PART));
         assertThat(judged(new Known(SENSOR, Whereabouts.ARRIVING, true, true, NONE)))
                 .isEqualTo(because(GateVerdictKind.REJECT, GateRefusalReason.WRONG_PLACE));

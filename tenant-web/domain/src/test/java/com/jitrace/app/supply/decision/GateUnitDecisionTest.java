@@ -2,6 +2,8 @@ package com.jitrace.app.supply.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.decision.GateScanFacts.Known;
 import com.jitrace.app.supply.decision.GateScanFacts.Warnings;
 import com.jitrace.app.supply.decision.GateScanFacts.Whereabouts;
@@ -13,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GateUnitDecisionTest {
-    private static final String BRAKE = "1".repeat(32);
+    private static final ProductId BRAKE = new ProductId("1".repeat(32));
     private static final String STRANGE = "3".repeat(32);
     private static final GatePartNumberCoverage EXPECTED = new GatePartNumberCoverage(Set.of(BRAKE), Set.of());
     private static final Warnings NONE = new Warnings(false, false);
@@ -22,7 +24,7 @@ class GateUnitDecisionTest {
             new Known(BRAKE, Whereabouts.ARRIVING_IN_UNIT, true, true, new Warnings(true, false));
 
     private static ScannedUnitFacts.Stretch stretch(int first, int last, GateScanFacts facts) {
-        return new ScannedUnitFacts.Stretch("BATCH", new IndexSpan(first, last), facts);
+        return new ScannedUnitFacts.Stretch(new BatchRef("BATCH"), new IndexSpan(first, last), facts);
     }
 
     private static GateUnitDecision judged(Whereabouts where, ScannedUnitFacts.Stretch... parts) {
@@ -38,7 +40,7 @@ class GateUnitDecisionTest {
 
     @Test
     void onePartThatMayNotComeInKeepsTheUnitOutAndIsNamed() {
-        GateScanFacts wrong = new Known(STRANGE, Whereabouts.ARRIVING_IN_UNIT, true, false, NONE);
+        GateScanFacts wrong = new Known(new ProductId(STRANGE), Whereabouts.ARRIVING_IN_UNIT, true, false, NONE);
         GateUnitDecision judged = judged(
                 Whereabouts.ARRIVING,
                 stretch(0, 3, GOOD),
@@ -56,12 +58,14 @@ class GateUnitDecisionTest {
                                 GateRefusalReason.RECALLED)));
         assertThat(judged.troubles())
                 .containsExactly(
-                        new GatePartUnit.FaultyRange("BATCH", new IndexSpan(4, 6), List.of(GateRefusalReason.RECALLED)),
                         new GatePartUnit.FaultyRange(
-                                "BATCH",
+                                new BatchRef("BATCH"), new IndexSpan(4, 6), List.of(GateRefusalReason.RECALLED)),
+                        new GatePartUnit.FaultyRange(
+                                new BatchRef("BATCH"),
                                 new IndexSpan(7, 7),
                                 List.of(GateRefusalReason.NOT_AUTHORISED, GateRefusalReason.WRONG_PART)),
-                        new GatePartUnit.FaultyRange("BATCH", new IndexSpan(8, 8), List.of(GateRefusalReason.UNKNOWN)));
+                        new GatePartUnit.FaultyRange(
+                                new BatchRef("BATCH"), new IndexSpan(8, 8), List.of(GateRefusalReason.UNKNOWN)));
     }
 
     @Test
@@ -84,11 +88,11 @@ class GateUnitDecisionTest {
                 40,
                 List.of(
                         new GatePartUnit.FaultyRange(
-                                "D8F1C",
+                                new BatchRef("D8F1C"),
                                 new IndexSpan(4, 6),
                                 List.of(GateRefusalReason.RECALLED, GateRefusalReason.ON_HOLD)),
                         new GatePartUnit.FaultyRange(
-                                "D8F1C", new IndexSpan(9, 9), List.of(GateRefusalReason.UNKNOWN))));
+                                new BatchRef("D8F1C"), new IndexSpan(9, 9), List.of(GateRefusalReason.UNKNOWN))));
         assertThat(unit.written())
                 .hasToString("{\"parts\":[{\"first\":4,\"last\":6,\"reasons\":\"RECALLED ON_HOLD\",\"ref\":\"D8F1C\"},"
                         + "{\"first\":9,\"last\":9,\"reasons\":\"UNKNOWN\",\"ref\":\"D8F1C\"}]}");

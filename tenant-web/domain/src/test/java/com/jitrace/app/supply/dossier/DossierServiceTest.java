@@ -9,6 +9,8 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.FullSlots;
 import com.jitrace.app.testing.TestApplication;
@@ -38,14 +40,14 @@ class DossierServiceTest {
 
     @Test
     void aDossierWaitsForItsSlotAndTheChainsProgramVerifiesIt() throws Exception {
-        String product = brand.product("Shaft");
+        ProductId product = brand.product("Shaft");
         String drawing = describe(brand.gtin(1));
         String ref = brand.codes(product, 2);
         MovementService movementService = application.the(MovementService.class);
         assertThat(brand.as(
                         Role.BRAND_ADMIN,
-                        () -> movementService.record(
-                                new ReleaseGoodsCommand(new GoodsSelection.Range(ref, 0, 1), Optional.empty()))))
+                        () -> movementService.record(new ReleaseGoodsCommand(
+                                new GoodsSelection.Range(new BatchRef(ref), 0, 1), Optional.empty()))))
                 .isInstanceOf(RecordingResult.Waiting.class);
         application.settle();
         DossierService dossierService = application.the(DossierService.class);

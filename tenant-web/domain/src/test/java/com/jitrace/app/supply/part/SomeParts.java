@@ -1,5 +1,6 @@
 package com.jitrace.app.supply.part;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.specification.MeasuredValues;
 import com.jitrace.app.supply.specification.NominalValue;
 import com.jitrace.app.supply.specification.Specification;
@@ -11,7 +12,7 @@ import java.util.Optional;
 
 /** A part number with measured values for tests. */
 public final class SomeParts {
-    public static final String PRODUCT = "a".repeat(32);
+    public static final ProductId PRODUCT = new ProductId("a".repeat(32));
 
     private SomeParts() {}
 

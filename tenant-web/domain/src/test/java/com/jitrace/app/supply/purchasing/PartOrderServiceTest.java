@@ -12,6 +12,7 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.PartnerVisibilityService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
 import com.jitrace.app.organisation.notification.Notification;
@@ -141,10 +142,10 @@ class PartOrderServiceTest {
                 SupplierRatingQueries.class, supplierRatingQueries -> supplierRatingQueries.refused(figures.key()));
         assertThat(refused)
                 .extracting(
-                        SupplierRatingQueries.RefusedPiece::ref,
+                        piece -> piece.ref().value(),
                         SupplierRatingQueries.RefusedPiece::index,
                         SupplierRatingQueries.RefusedPiece::reason)
-                .containsExactly(tuple(works.ref, 1, GateRefusalReason.OUT_OF_TOLERANCE));
+                .containsExactly(tuple(works.ref.value(), 1, GateRefusalReason.OUT_OF_TOLERANCE));
     }
 
     private void aNoticeIsAnsweredByItsSupplierAndByNoOther() {
@@ -206,7 +207,7 @@ class PartOrderServiceTest {
     @Test
     void partsThatComeThroughADistributorCountTowardsTheirMakersOrder() {
         TestOrganisation dealer = TestOrganisation.partner(works.application, "Parts trade", works.maker);
-        String party = dealer.party(works.maker);
+        PartyId party = dealer.party(works.maker);
         long now = works.application.clock().millis();
         works.admin(
                 AuthorisationService.class,
@@ -220,7 +221,7 @@ class PartOrderServiceTest {
                                 now + Duration.ofDays(1).toMillis())));
         works.admin(
                 PartnerVisibilityService.class,
-                partnerVisibilityService -> partnerVisibilityService.show(works.supplierParty, Set.of(party)));
+                partnerVisibilityService -> partnerVisibilityService.show(works.supplierParty, Set.of(party.value())));
         assertThat(works.supplier(UserNotificationReader.class, UserNotificationReader::unseen))
                 .extracting(Notification::kind)
                 .contains("part.ready");

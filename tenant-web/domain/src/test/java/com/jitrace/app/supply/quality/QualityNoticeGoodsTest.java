@@ -2,6 +2,7 @@ package com.jitrace.app.supply.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.hold.PartHold;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.Arrays;
@@ -32,7 +33,9 @@ class QualityNoticeGoodsTest {
         assertThat(QualityNoticeHandlingService.targets(new QualityNoticeGoods(lot, stretches("7F3KQ/0-3"))))
                 .containsExactly(PartHold.Target.ofLot(lot));
         assertThat(QualityNoticeHandlingService.targets(goods("7F3KQ/0-3", "7F3KQ/9-9")))
-                .containsExactly(PartHold.Target.ofItems("7F3KQ", 0, 3), PartHold.Target.ofItems("7F3KQ", 9, 9));
+                .containsExactly(
+                        PartHold.Target.ofItems(new BatchRef("7F3KQ"), 0, 3),
+                        PartHold.Target.ofItems(new BatchRef("7F3KQ"), 9, 9));
     }
 
     private static QualityNoticeGoods goods(String... names) {
@@ -42,7 +45,8 @@ class QualityNoticeGoodsTest {
     private static List<ItemNumberRange> stretches(String... names) {
         return Arrays.stream(names)
                 .map(name -> name.split("[/-]"))
-                .map(part -> new ItemNumberRange(part[0], Integer.parseInt(part[1]), Integer.parseInt(part[2])))
+                .map(part -> new ItemNumberRange(
+                        new BatchRef(part[0]), Integer.parseInt(part[1]), Integer.parseInt(part[2])))
                 .toList();
     }
 

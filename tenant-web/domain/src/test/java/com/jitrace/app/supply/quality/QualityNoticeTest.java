@@ -3,6 +3,7 @@ package com.jitrace.app.supply.quality;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.PartyId;
 import org.junit.jupiter.api.Test;
 
 /** The state of a notice can only advance, and the copy for another organisation names no person. */
@@ -44,9 +45,9 @@ class QualityNoticeTest {
 
     @Test
     void theManufacturerIsToldTheWordsAndNotWhoWroteThem() {
-        QualityNotice told = notice().given().told("f".repeat(32), "a".repeat(32), 9);
+        QualityNotice told = notice().given().told("f".repeat(32), new PartyId("a".repeat(32)), 9);
         assertThat(told.id()).isEqualTo("f".repeat(32));
-        assertThat(told.fromParty()).isEqualTo("a".repeat(32));
+        assertThat(told.fromParty().value()).isEqualTo("a".repeat(32));
         assertThat(told.finding()).isEqualTo(FINDING);
         assertThat(told.state()).isEqualTo(QualityNotice.State.OPEN);
         assertThat(told.writtenByName()).isEmpty();

@@ -2,6 +2,7 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ItemNumberRange;
 import com.jitrace.chain.entry.ChainLimits;
 import com.jitrace.chain.entry.RecallScope;
@@ -42,6 +43,6 @@ class AssemblyRecallServiceTest {
     }
 
     private static ItemNumberRange stretch(int first, int last) {
-        return new ItemNumberRange("7F3KQ", first, last);
+        return new ItemNumberRange(new BatchRef("7F3KQ"), first, last);
     }
 }

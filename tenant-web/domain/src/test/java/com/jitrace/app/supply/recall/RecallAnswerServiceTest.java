@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReceiveGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -49,7 +50,7 @@ class RecallAnswerServiceTest {
         RecallScope scope = new RecallScope.OfItems(
                 new GoodsSelection.OfRanges(List.of(wine.items(0, 1), wine.items(8, 19))).items());
         RecallService.Published recall = recalled(scope);
-        String party = wine.shop().party(wine.brand());
+        PartyId party = wine.shop().party(wine.brand());
         TestOrganisation other = TestChannel.authorised("Bystander");
 
         assertThat(recall.scope()).as("what lifting it names").isEqualTo(scope);
@@ -58,10 +59,11 @@ class RecallAnswerServiceTest {
                 .extracting(RecallAnswerService.HolderQuestion::items)
                 .containsExactly(4L);
         assertThat(other.as(Role.DISTRIBUTOR, recallAnswerService::questions)).isEmpty();
-        for (String named : List.of(party, other.party(wine.brand()))) {
+        for (String named : List.of(party.value(), other.party(wine.brand()).value())) {
             assertThat(other.as(
                             Role.DISTRIBUTOR,
-                            () -> recallAnswerService.answer(named, recall.id(), RecallProgress.Answer.BACK)))
+                            () -> recallAnswerService.answer(
+                                    new PartyId(named), recall.id(), RecallProgress.Answer.BACK)))
                     .isFalse();
         }
         assertThat(wine.asShop(() -> recallAnswerService.answer(party, recall.id(), RecallProgress.Answer.HELD)))
@@ -83,7 +85,7 @@ class RecallAnswerServiceTest {
         wine.ship(wine.items(0, 7));
         wine.receive(wine.items(0, 5));
         RecallService.Published recall = recalled(new RecallScope.OfBatch(wine.ref()));
-        String party = wine.shop().party(wine.brand());
+        PartyId party = wine.shop().party(wine.brand());
         APPLICATION.clock().move(Duration.ofSeconds(10));
         wine.asShop(() -> recallAnswerService.answer(party, recall.id(), RecallProgress.Answer.BACK));
         APPLICATION.clock().move(Duration.ofSeconds(10));
@@ -108,8 +110,8 @@ class RecallAnswerServiceTest {
         wine.ship(wine.items(0, 6));
         wine.receive(wine.items(0, 6));
         RecallService.Published recall = recalled(new RecallScope.OfBatch(wine.ref()));
-        String party = wine.shop().party(wine.brand());
-        String brand = wine.brand().party(wine.brand());
+        PartyId party = wine.shop().party(wine.brand());
+        PartyId brand = wine.brand().party(wine.brand());
 
         wine.brand()
                 .as(
@@ -121,7 +123,7 @@ class RecallAnswerServiceTest {
                 .orElseThrow()
                 .effect();
         assertThat(effect.onTheWay()).isEqualTo(7);
-        assertThat(effect.answeredFor(Set.of(brand))).containsEntry(party, 7L);
+        assertThat(effect.answeredFor(Set.of(brand))).containsEntry(party.value(), 7L);
         assertThat(effect.expectedByPartners(Set.of(brand))).isEmpty();
         assertThat(wine.asShop(recallAnswerService::questions))
                 .filteredOn(question -> question.recall() == recall.id())

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.recall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.OpenedItem;
@@ -12,14 +14,14 @@ import org.junit.jupiter.api.Test;
 class RecallImpactTest {
     private static final ItemState ISSUED = ItemState.UNTOLD.withStatus(ItemState.ISSUED);
     private static final ItemState AT_ANNA =
-            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian("anna");
+            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(new PartyId("anna"));
 
     @Test
     void everyItemIsCountedOnceWhereItIs() {
         RecallImpact effect = RecallImpact.NOTHING
                 .and(new ItemStateRun(0, 9, ISSUED), 0, 99, new TreeMap<>())
                 .and(new ItemStateRun(10, 29, AT_ANNA), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee("bert")), 0, 99, new TreeMap<>())
+                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee(new PartyId("bert"))), 0, 99, new TreeMap<>())
                 .and(new ItemStateRun(35, 41, sold("DE-HH")), 0, 99, new TreeMap<>())
                 .and(new ItemStateRun(42, 44, sold("FR-ARA")), 0, 99, new TreeMap<>())
                 .and(new ItemStateRun(45, 46, sold("DE-HH")), 0, 99, new TreeMap<>())
@@ -52,7 +54,7 @@ class RecallImpactTest {
 
     @Test
     void anOpenedItemIsWithItsBuyer() {
-        OpenedItem opened = new OpenedItem("7F3KQ", 3, 1, "CN-GD", "anna", false, "");
+        OpenedItem opened = new OpenedItem(new BatchRef("7F3KQ"), 3, 1, "CN-GD", new PartyId("anna"), false, "");
         RecallImpact effect =
                 RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), 0, 9, new TreeMap<>(Map.of(3, opened)));
         assertThat(effect.held()).isEqualTo(Map.of("anna", 9L));

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -106,7 +107,7 @@ class RecallServiceTest {
         wine.ship(wine.items(0, 3));
         wine.receive(wine.items(0, 3));
         recall(List.of(new RecallScope.OfBatch(wine.ref())));
-        String shop = wine.shop().party(wine.brand());
+        PartyId shop = wine.shop().party(wine.brand());
 
         for (GoodsSelection goods : List.of(wine.items(4, 5), new GoodsSelection.Codes(List.of(box)))) {
             assertThat(wine.asBrand(() -> movementService.record(new ShipGoodsCommand(goods, shop, Optional.empty())))
@@ -124,7 +125,7 @@ class RecallServiceTest {
                 .contains("capture.only-back");
     }
 
-    private RecordingResult shipFromShop(String party) {
+    private RecordingResult shipFromShop(PartyId party) {
         return wine.asShop(() -> movementService.record(
                 new ShipGoodsCommand(wine.items(0, 3), party, Optional.of(TestChannel.HAMBURG))));
     }

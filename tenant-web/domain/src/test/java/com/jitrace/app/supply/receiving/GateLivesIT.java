@@ -5,6 +5,7 @@ import static com.jitrace.app.testing.TestWorks.PLACE;
 import static com.jitrace.app.testing.TestWorks.THICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -302,7 +303,10 @@ class GateLivesIT {
         for (int index = 0; index < PARTS; index++) {
             assertThat(works.holder(index))
                     .as("seed %d: holder of %d on the chain", SEED, index)
-                    .isEqualTo(in.get(index) ? works.makerParty : sentBack.get(index) ? works.supplierParty : "");
+                    .isEqualTo(
+                            in.get(index)
+                                    ? works.makerParty
+                                    : sentBack.get(index) ? works.supplierParty : PartyId.NONE);
         }
         List<Integer> accepted = works.read(() -> Sql.of(
                         "SELECT p.item_index FROM receiving_part p JOIN receiving_scan s ON s.id = p.scan_id JOIN outbox o ON o.id = s.outbox_id"

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.CorrectRecordCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.approval.ApprovalRequest;
 import com.jitrace.app.organisation.approval.ApprovalService;
@@ -110,7 +111,7 @@ class GateScanServiceTest {
                 MovementService.class,
                 movementService -> movementService.record(new CorrectRecordCommand(shipment, PLACE)));
         assertThat(corrected).as("a correction is no way in").isInstanceOf(RecordingResult.NotRecorded.class);
-        assertThat(WORKS.holder(10)).isEmpty();
+        assertThat(WORKS.holder(10).value()).isEmpty();
         takeBack("too thick");
         assertThat(WORKS.holder(10)).isEqualTo(WORKS.supplierParty);
         WORKS.ship(10, 10);
@@ -283,7 +284,7 @@ class GateScanServiceTest {
         sendBack(lying(cases.get(2)).goods(), "wet");
         takeBack("wet");
         assertThat(IntStream.of(30, 40, 41, 59).mapToObj(WORKS::holder))
-                .containsExactly(WORKS.makerParty, WORKS.makerParty, "", WORKS.supplierParty);
+                .containsExactly(WORKS.makerParty, WORKS.makerParty, PartyId.NONE, WORKS.supplierParty);
         sendBack(WORKS.ref + "/41", "thick");
         takeBack("thick");
     }

@@ -2,6 +2,8 @@ package com.jitrace.app.supply.receiving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import java.util.List;
@@ -9,10 +11,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SupplierAuthorisationTest {
-    private static final String BRAND = "b".repeat(32);
-    private static final String SUPPLIER = "5".repeat(32);
-    private static final String SUB = "6".repeat(32);
-    private static final String BRAKE = "1".repeat(32);
+    private static final PartyId BRAND = new PartyId("b".repeat(32));
+    private static final PartyId SUPPLIER = new PartyId("5".repeat(32));
+    private static final PartyId SUB = new PartyId("6".repeat(32));
+    private static final ProductId BRAKE = new ProductId("1".repeat(32));
     private static final OrganisationParties SELF =
             new OrganisationParties(new OrganisationId("0".repeat(32)), BRAND, Set.of(BRAND));
 
@@ -29,7 +31,7 @@ class SupplierAuthorisationTest {
         SupplierAuthorisation authority = new SupplierAuthorisation(List.of(given(BRAND, SUPPLIER)), SELF);
         assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 100)).isTrue();
         assertThat(authority.at(SUPPLIER, "sell", BRAKE, "", 100)).isFalse();
-        assertThat(authority.at(SUPPLIER, "commission", "2".repeat(32), "", 100))
+        assertThat(authority.at(SUPPLIER, "commission", new ProductId("2".repeat(32)), "", 100))
                 .isFalse();
         assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 9)).isFalse();
         assertThat(authority.at(SUPPLIER, "commission", BRAKE, "", 201)).isFalse();
@@ -62,8 +64,8 @@ class SupplierAuthorisationTest {
                 .isFalse();
     }
 
-    private static CertifiedAuthorisation given(String by, String to) {
+    private static CertifiedAuthorisation given(PartyId by, PartyId to) {
         return new CertifiedAuthorisation(
-                "a".repeat(32), by, to, List.of("commission", "ship"), List.of(BRAKE), List.of("DE"), 10, 200);
+                "a".repeat(32), by, to, List.of("commission", "ship"), List.of(BRAKE.value()), List.of("DE"), 10, 200);
     }
 }

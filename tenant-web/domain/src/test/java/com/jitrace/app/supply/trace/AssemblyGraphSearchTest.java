@@ -2,6 +2,7 @@ package com.jitrace.app.supply.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.sync.readmodel.InstalledPartRange;
 import com.jitrace.app.text.ItemNumberRange;
 import java.util.ArrayList;
@@ -66,10 +67,10 @@ class AssemblyGraphSearchTest {
     @Test
     void setsOfItemsTakeInWhatIsNewOnly() {
         WhereUsedFinder.Items all = new WhereUsedFinder.Items();
-        all.add("7F3KQ", 0, 9);
+        all.add(new BatchRef("7F3KQ"), 0, 9);
         WhereUsedFinder.Items more = new WhereUsedFinder.Items();
-        more.add("7F3KQ", 8, 11);
-        more.add("8F3KQ", 5, 5);
+        more.add(new BatchRef("7F3KQ"), 8, 11);
+        more.add(new BatchRef("8F3KQ"), 5, 5);
         WhereUsedFinder.Items fresh = all.take(more);
         assertThat(fresh.stretches().stream().map(ItemNumberRange::name)).containsExactly("7F3KQ/10-11", "8F3KQ/5");
         assertThat(all.count()).isEqualTo(13);
@@ -101,6 +102,6 @@ class AssemblyGraphSearchTest {
     }
 
     private static ItemNumberRange stretch(int index) {
-        return new ItemNumberRange("7F3KQ", index, index);
+        return new ItemNumberRange(new BatchRef("7F3KQ"), index, index);
     }
 }

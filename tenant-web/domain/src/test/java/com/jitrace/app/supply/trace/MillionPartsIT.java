@@ -3,6 +3,7 @@ package com.jitrace.app.supply.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -197,7 +198,7 @@ class MillionPartsIT {
 
     private static void walkBack() {
         // the item, its assembly and nine parts
-        walk(List.of(new ItemNumberRange(FINISHED, 4_711, 4_711)), kinship::parts, 1 + 1 + PARTS_EACH);
+        walk(List.of(new ItemNumberRange(new BatchRef(FINISHED), 4_711, 4_711)), kinship::parts, 1 + 1 + PARTS_EACH);
     }
 
     private static void walk(List<ItemNumberRange> from, AssemblyGraphSearch.Neighbours neighbours, int nodes) {
@@ -229,6 +230,8 @@ class MillionPartsIT {
 
     private static TraceOrigin origin(int lot) {
         return new TraceOrigin(
-                "lot", lotId(lot), List.of(new ItemNumberRange(PARTS, lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1)));
+                "lot",
+                lotId(lot),
+                List.of(new ItemNumberRange(new BatchRef(PARTS), lot * LOT_PARTS, (lot + 1) * LOT_PARTS - 1)));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.supply.trace;
 
 import com.jitrace.app.goods.lot.MaterialUnitRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
@@ -62,7 +63,7 @@ public final class Relations {
     }
 
     private static ItemNumberRange item(String ref, int index) {
-        return new ItemNumberRange(ref, index, index);
+        return new ItemNumberRange(new BatchRef(ref), index, index);
     }
 
     private static Set<String> names(List<AssemblyGraphSearch.Found> found) {

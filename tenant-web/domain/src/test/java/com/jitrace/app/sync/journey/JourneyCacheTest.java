@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ReleaseGoodsCommand;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -29,7 +30,7 @@ class JourneyCacheTest {
     private final TestApplication application = TestApplication.running();
     private final ReadModelQueries readModelQueries = application.the(ReadModelQueries.class);
     private final TestChannel channel = TestChannel.of("Cached");
-    private final String ref = channel.brand().codes(channel.product(), FIRST + ITEMS);
+    private final BatchRef ref = new BatchRef(channel.brand().codes(channel.product(), FIRST + ITEMS));
     private final Random random = new Random(TestSeed.or(1));
 
     @Test
@@ -63,7 +64,7 @@ class JourneyCacheTest {
         application.the(Databases.class).readOnly(brand, () -> {
             for (int index : indices) {
                 JourneyCache.ItemAtCursor cached =
-                        application.the(JourneyCache.class).of(brand, new ItemReference(ref, index), 0);
+                        application.the(JourneyCache.class).of(brand, new ItemReference(ref.value(), index), 0);
                 assertThat(cached.current().state())
                         .as("item %d", index)
                         .isEqualTo(readModelQueries.stateAtCursor(ref, index).state());

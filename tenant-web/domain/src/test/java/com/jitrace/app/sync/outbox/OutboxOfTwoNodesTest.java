@@ -2,6 +2,7 @@ package com.jitrace.app.sync.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.background.HeartbeatWorker;
 import com.jitrace.app.organisation.background.TestHeartbeats;
 import com.jitrace.app.organisation.key.Keyring;
@@ -32,7 +33,7 @@ class OutboxOfTwoNodesTest {
     private static final Databases DATABASES = APPLICATION.the(Databases.class);
     private static final OrganisationId ORGANISATION =
             APPLICATION.the(OrganisationDirectory.class).prepare();
-    private static final String PARTY = "c".repeat(32);
+    private static final PartyId PARTY = new PartyId("c".repeat(32));
     private static final int ROWS = 100;
     private static final int SILENT_AFTER = 7;
     private static final Duration A_SECOND = Duration.ofSeconds(1);

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.movement.command.ReturnGoodsCommand;
 import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.projection.Projector;
@@ -94,7 +95,8 @@ class ParkedOutboxBatchesTest {
         assertThat(footprint(new RecallStatement(new RecallScope.OfUnit(unit), Optional.empty(), Optional.empty()))
                         .dependsOn(shipment))
                 .isFalse();
-        assertThat(recallOfLot.dependsOn(footprint(new LotStatement(ID, wine.product(), Optional.empty()))))
+        assertThat(recallOfLot.dependsOn(
+                        footprint(new LotStatement(ID, wine.product().value(), Optional.empty()))))
                 .isTrue();
         assertThat(footprint(new LiftRecallStatement(new RecallScope.OfLot(ID), Optional.empty(), Optional.empty()))
                         .dependsOn(recallOfLot))
@@ -107,7 +109,7 @@ class ParkedOutboxBatchesTest {
                 new ParkedOutboxBatches(APPLICATION.the(ItemQueries.class), APPLICATION.the(UnitRepository.class));
         ParkedOutboxBatches.Destination destination =
                 new ParkedOutboxBatches.Destination(wine.brand().id(), Set.of(ID));
-        OutboxRepository.Head batch = new OutboxRepository.Head(7, ID, "batch", false, 0, false, 0);
+        OutboxRepository.Head batch = new OutboxRepository.Head(7, new PartyId(ID), "batch", false, 0, false, 0);
         CrossDatabaseCopyAttempt delivery =
                 new CrossDatabaseCopyAttempt(wine.brand().id(), batch, () -> {}, APPLICATION.clock());
         List<Runnable> hanging = new ArrayList<>();

@@ -3,6 +3,8 @@ package com.jitrace.app.sync.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -110,8 +112,8 @@ class SharedBatchesTest {
     }
 
     private long sellBasket(int item, String otherRef, int otherItem) {
-        GoodsSelection.OfRanges basket = new GoodsSelection.OfRanges(
-                List.of(channel.items(item, item), new GoodsSelection.Range(otherRef, otherItem, otherItem)));
+        GoodsSelection.OfRanges basket = new GoodsSelection.OfRanges(List.of(
+                channel.items(item, item), new GoodsSelection.Range(new BatchRef(otherRef), otherItem, otherItem)));
         return decide(new SellStatement(new EventGoods.Loose(basket.items()), details()));
     }
 
@@ -138,7 +140,7 @@ class SharedBatchesTest {
 
     /** Past the use case, which would not let a wrong sale reach the chain. */
     private long decide(Statement statement) {
-        String party = channel.shop().party(channel.brand());
+        PartyId party = channel.shop().party(channel.brand());
         return databases.inTransaction(shop, () -> {
             OutboxMessage row = new OutboxMessage(
                     party,
@@ -158,7 +160,7 @@ class SharedBatchesTest {
         return databases
                 .inTransaction(
                         channel.brand().id(),
-                        () -> application.the(ReadModelQueries.class).runs(channel.ref()))
+                        () -> application.the(ReadModelQueries.class).runs(new BatchRef(channel.ref())))
                 .stream()
                 .filter(run -> run.state().status().equals(ItemState.SOLD))
                 .map(ItemStateRun::first)

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -64,7 +65,8 @@ class CatenaVehiclesIT {
     private static final String PRODUCT = "e".repeat(32);
     private static final String REF = "7F3KQ";
     private static final String HASH = "1".repeat(64);
-    private static final ChainVisibility SLICE = new ChainVisibility(Set.of(MAKER), Set.of(MAKER), Set.of());
+    private static final ChainVisibility SLICE =
+            new ChainVisibility(Set.of(new PartyId(MAKER)), Set.of(new PartyId(MAKER)), Set.of());
 
     private final List<CertifiedBlock> chain = new ArrayList<>();
     private final Map<String, Integer> items = new LinkedHashMap<>();

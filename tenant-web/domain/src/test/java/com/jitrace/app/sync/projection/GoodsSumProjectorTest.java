@@ -2,6 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -20,10 +22,10 @@ class GoodsSumProjectorTest {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final OrganisationId ORGANISATION =
             APPLICATION.the(OrganisationDirectory.class).prepare();
-    private static final String SHOP = "c".repeat(32);
+    private static final PartyId SHOP = new PartyId("c".repeat(32));
     private static final long DAY_MILLIS = 86_400_000;
     private static final ItemState IN_STOCK =
-            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian("b".repeat(32));
+            ItemState.UNTOLD.withStatus(ItemState.RELEASED).withCustodian(new PartyId("b".repeat(32)));
     private static final ItemState SENT = IN_STOCK.withAddressee(SHOP);
 
     private static void onDay(int day, int items, ItemState from, ItemState to) {
@@ -32,7 +34,7 @@ class GoodsSumProjectorTest {
                     APPLICATION.the(ProjectionRepository.class),
                     APPLICATION.the(ShipmentRepository.class),
                     APPLICATION.the(BatchLotAndProductQueries.class));
-            sums.changed("7F3KQ", new ItemStateRun(0, items - 1, from), to, 0);
+            sums.changed(new BatchRef("7F3KQ"), new ItemStateRun(0, items - 1, from), to, 0);
             sums.write(day * DAY_MILLIS, new GoodsFlowProjector(APPLICATION.the(ProjectionRepository.class)));
             return true;
         });

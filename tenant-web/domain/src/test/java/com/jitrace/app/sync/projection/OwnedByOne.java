@@ -1,5 +1,6 @@
 package com.jitrace.app.sync.projection;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
@@ -16,7 +17,7 @@ public final class OwnedByOne extends CodeBatchIssuerRepository {
     }
 
     @Override
-    public Optional<OrganisationId> owner(String ref) {
+    public Optional<OrganisationId> owner(BatchRef ref) {
         return Optional.of(organisation);
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -66,12 +68,13 @@ class PartsProjectionTest {
     private static final String HASH = "1".repeat(64);
     private static final EventDetails NOTHING = EventDetails.none();
     private static final ChainVisibility OF_THE_MAKER =
-            new ChainVisibility(Set.of(MAKER), Set.of(MAKER), Set.of(SUPPLIER));
+            new ChainVisibility(Set.of(new PartyId(MAKER)), Set.of(new PartyId(MAKER)), Set.of(SUPPLIER));
     private static final ChainVisibility OF_THE_SUPPLIER =
-            new ChainVisibility(Set.of(SUPPLIER), Set.of(MAKER), Set.of());
+            new ChainVisibility(Set.of(new PartyId(SUPPLIER)), Set.of(new PartyId(MAKER)), Set.of());
     private static final ChainVisibility OF_THE_OTHER =
-            new ChainVisibility(Set.of(OTHER_SUPPLIER), Set.of(MAKER), Set.of());
-    private static final ChainVisibility OF_THE_GARAGE = new ChainVisibility(Set.of(GARAGE), Set.of(MAKER), Set.of());
+            new ChainVisibility(Set.of(new PartyId(OTHER_SUPPLIER)), Set.of(new PartyId(MAKER)), Set.of());
+    private static final ChainVisibility OF_THE_GARAGE =
+            new ChainVisibility(Set.of(new PartyId(GARAGE)), Set.of(new PartyId(MAKER)), Set.of());
 
     private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
@@ -116,7 +119,7 @@ class PartsProjectionTest {
         assertThat(inCar(1)).containsExactly("7F3KQ 0-3", "7F3KQ 5-5");
         assertThat(inCar(2)).containsExactly("7F3KQ 4-4");
         assertThat(state(PARTS, 3).status()).isEqualTo(ItemState.CONSUMED);
-        assertThat(state(PARTS, 3).custodian())
+        assertThat(state(PARTS, 3).custodian().value())
                 .as("a part in an item is in nobody's hands")
                 .isEmpty();
         assertThat(state(PARTS, 3).lot()).isEqualTo(LOT);
@@ -137,7 +140,7 @@ class PartsProjectionTest {
         assertThat(inCar(1)).containsExactly("7F3KQ 0-0", "7F3KQ 1-2 out", "7F3KQ 3-3", "7F3KQ 5-5");
         assertThat(inCar(2)).containsExactly("7F3KQ 4-4", "7F3KQ 2-2");
         assertThat(state(PARTS, 1).status()).isEqualTo(ItemState.RELEASED);
-        assertThat(state(PARTS, 1).custodian()).isEqualTo(MAKER);
+        assertThat(state(PARTS, 1).custodian().value()).isEqualTo(MAKER);
         assertThat(state(PARTS, 2).status()).isEqualTo(ItemState.CONSUMED);
         assertThat(uses(2)).as("first in one, then in the other").containsExactly("8F3KQ/1 out", "8F3KQ/2");
         assertThat(balances()).containsEntry("8F3KQ/1", 5L).containsEntry(MAKER, 13L);
@@ -146,7 +149,7 @@ class PartsProjectionTest {
     @Test
     void aSupplierIsToldOfItsOwnStockAndOfNothingThatIsDoneWithItsPartsLater() {
         project(OF_THE_SUPPLIER);
-        assertThat(state(PARTS, 3).custodian()).isEqualTo(MAKER);
+        assertThat(state(PARTS, 3).custodian().value()).isEqualTo(MAKER);
         assertThat(acts(PARTS, 3)).containsExactly("commission", "ship", "receive");
         assertThat(uses(3)).isEmpty();
         assertThat(balances()).isEqualTo(Map.of(SUPPLIER, 10L));
@@ -163,12 +166,12 @@ class PartsProjectionTest {
         block(GARAGE, new DisassembleStatement(car(1), parts("2-3", 8), NOTHING));
         project(OF_THE_GARAGE);
         assertThat(inCar(1)).containsExactly("7F3KQ 2-3 out");
-        assertThat(state(PARTS, 2).custodian()).isEqualTo(GARAGE);
+        assertThat(state(PARTS, 2).custodian().value()).isEqualTo(GARAGE);
         assertThat(state(PARTS, 5)).isEqualTo(ItemState.UNTOLD);
         assertThat(balances()).isEqualTo(Map.of(GARAGE, 8L));
         again(OF_THE_MAKER);
         assertThat(inCar(1)).containsExactly("7F3KQ 0-1", "7F3KQ 2-3 out", "7F3KQ 5-5");
-        assertThat(state(PARTS, 2).custodian()).isEqualTo(GARAGE);
+        assertThat(state(PARTS, 2).custodian().value()).isEqualTo(GARAGE);
     }
 
     /** A session that keeps all entities checks them at each query, so the time would grow with the square of the block's length. */
@@ -249,13 +252,13 @@ class PartsProjectionTest {
     }
 
     private static ItemState state(String ref, int item) {
-        return DATABASES.inTransaction(ORGANISATION, () -> model.state(ref, item));
+        return DATABASES.inTransaction(ORGANISATION, () -> model.state(new BatchRef(ref), item));
     }
 
     private static List<String> runs(String ref) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> model.runs(ref).stream()
+                () -> model.runs(new BatchRef(ref)).stream()
                         .map(run -> run.first() + "-" + run.last() + " "
                                 + run.state().status())
                         .toList());
@@ -264,7 +267,7 @@ class PartsProjectionTest {
     private static List<String> inCar(int index) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> APPLICATION.the(PartQueries.class).partsOf(CARS, index, 100).stream()
+                () -> APPLICATION.the(PartQueries.class).partsOf(new BatchRef(CARS), index, 100).stream()
                         .map(use -> use.ref() + " " + use.parts().first() + "-"
                                 + use.parts().last() + (use.inside() ? "" : " out"))
                         .toList());
@@ -273,11 +276,15 @@ class PartsProjectionTest {
     private static List<String> uses(int part) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> APPLICATION.the(PartQueries.class).usesOf(PARTS, new IndexSpan(part, part), 100).stream()
-                        .sorted((one, other) ->
-                                Long.compare(one.in().leaf(), other.in().leaf()))
-                        .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))
-                        .toList());
+                () ->
+                        APPLICATION
+                                .the(PartQueries.class)
+                                .usesOf(new BatchRef(PARTS), new IndexSpan(part, part), 100)
+                                .stream()
+                                .sorted((one, other) ->
+                                        Long.compare(one.in().leaf(), other.in().leaf()))
+                                .map(use -> use.parentRef() + "/" + use.parentIndex() + (use.inside() ? "" : " out"))
+                                .toList());
     }
 
     private static Map<String, Long> balances() {
@@ -290,7 +297,7 @@ class PartsProjectionTest {
     private static List<String> acts(String ref, int item) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> model.journey(ref, item).stream()
+                () -> model.journey(new BatchRef(ref), item).stream()
                         .map(ItemJourneyStep::act)
                         .toList());
     }

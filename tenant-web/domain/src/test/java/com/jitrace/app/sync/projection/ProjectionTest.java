@@ -3,6 +3,9 @@ package com.jitrace.app.sync.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -64,10 +67,12 @@ class ProjectionTest {
     private static final String REF = "7F3KQ";
     private static final String HASH = "1".repeat(64);
     private static final EventDetails LYON = EventDetails.none().withPlace(EventPlace.of("FR-ARA"));
-    private static final ChainVisibility OF_THE_BRAND = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of(SHOP));
-    private static final ChainVisibility OF_THE_SHOP = new ChainVisibility(Set.of(SHOP), Set.of(BRAND), Set.of());
+    private static final ChainVisibility OF_THE_BRAND =
+            new ChainVisibility(Set.of(new PartyId(BRAND)), Set.of(new PartyId(BRAND)), Set.of(SHOP));
+    private static final ChainVisibility OF_THE_SHOP =
+            new ChainVisibility(Set.of(new PartyId(SHOP)), Set.of(new PartyId(BRAND)), Set.of());
     private static final ChainVisibility OF_A_STRANGER =
-            new ChainVisibility(Set.of("9".repeat(32)), Set.of(), Set.of());
+            new ChainVisibility(Set.of(new PartyId("9".repeat(32))), Set.of(), Set.of());
 
     private static final ReadModelQueries model = APPLICATION.the(ReadModelQueries.class);
 
@@ -99,12 +104,12 @@ class ProjectionTest {
         assertThat(acts(3)).containsExactly("release", "ship", "receive", "sell");
         assertThat(state(3).status()).isEqualTo(ItemState.SOLD);
         assertThat(state(3).region()).isEqualTo("FR-ARA");
-        assertThat(state(25).addressee()).isEqualTo(CARRIER);
+        assertThat(state(25).addressee().value()).isEqualTo(CARRIER);
         assertThat(state(80).status()).isEqualTo(ItemState.ISSUED);
         TestReadModels.empty(ORGANISATION);
         project(OF_THE_SHOP);
         assertThat(acts(3)).containsExactly("ship", "receive", "sell");
-        assertThat(state(4).custodian()).isEqualTo(SHOP);
+        assertThat(state(4).custodian().value()).isEqualTo(SHOP);
         assertThat(acts(25)).isEmpty();
         assertThat(state(25)).isEqualTo(ItemState.UNTOLD);
         TestReadModels.empty(ORGANISATION);
@@ -165,10 +170,10 @@ class ProjectionTest {
         block(SHOP, new SellStatement(items(5, 5), LYON));
         block(SHOP, correction(received, 4, 6));
         project(OF_THE_BRAND);
-        assertThat(state(4).addressee()).as("under way again").isEqualTo(SHOP);
+        assertThat(state(4).addressee().value()).as("under way again").isEqualTo(SHOP);
         assertThat(state(4).place()).isEmpty();
         assertThat(state(5).status()).as("sold since: stays so").isEqualTo(ItemState.SOLD);
-        assertThat(state(7).custodian()).as("not named").isEqualTo(SHOP);
+        assertThat(state(7).custodian().value()).as("not named").isEqualTo(SHOP);
         assertThat(acts(4)).containsExactly("release", "ship", "receive", "correct");
         assertThat(acts(5)).containsExactly("release", "ship", "receive", "sell", "correct");
     }
@@ -195,13 +200,13 @@ class ProjectionTest {
         block(SHOP, new ReceiveStatement(EventGoods.unit(UNIT), LYON));
         project(OF_THE_SHOP);
         for (int item : new int[] {0, 9}) {
-            assertThat(state(item).custodian()).isEqualTo(SHOP);
+            assertThat(state(item).custodian().value()).isEqualTo(SHOP);
             assertThat(state(item).unit()).isEqualTo(UNIT);
             assertThat(acts(item)).containsExactly("ship", "receive");
         }
         assertThat(state(10)).isEqualTo(ItemState.UNTOLD);
-        List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> model.runs(REF));
-        assertThat(runs.stream().filter(run -> run.state().custodian().equals(SHOP)))
+        List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> model.runs(new BatchRef(REF)));
+        assertThat(runs.stream().filter(run -> run.state().custodian().value().equals(SHOP)))
                 .as("one row for ten items that travel together")
                 .singleElement()
                 .isEqualTo(new ItemStateRun(0, 9, state(0)));
@@ -248,20 +253,22 @@ class ProjectionTest {
     }
 
     private static ItemState state(int item) {
-        return DATABASES.inTransaction(ORGANISATION, () -> model.state(REF, item));
+        return DATABASES.inTransaction(ORGANISATION, () -> model.state(new BatchRef(REF), item));
     }
 
     private static List<String> acts(int item) {
         return DATABASES.inTransaction(
                 ORGANISATION,
-                () -> model.journey(REF, item).stream()
+                () -> model.journey(new BatchRef(REF), item).stream()
                         .map(ItemJourneyStep::act)
                         .toList());
     }
 
     private static boolean recalled(int item) {
         return DATABASES.inTransaction(
-                ORGANISATION, () -> !model.recalls(PRODUCT, REF, item).isEmpty());
+                ORGANISATION,
+                () -> !model.recalls(new ProductId(PRODUCT), new BatchRef(REF), item)
+                        .isEmpty());
     }
 
     private static long height() {

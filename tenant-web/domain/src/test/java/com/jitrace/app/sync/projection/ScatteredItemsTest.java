@@ -2,6 +2,8 @@ package com.jitrace.app.sync.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -67,7 +69,7 @@ class ScatteredItemsTest {
 
     @Test
     void eachSecondItemIsSoldWithFewStatements() {
-        ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
+        ChainVisibility seller = new ChainVisibility(Set.of(new PartyId(BRAND)), Set.of(new PartyId(BRAND)), Set.of());
         assertThat(statementsOfTheSale(seller)).isLessThan(STATEMENTS_MAX);
         List<ItemStateRun> runs = runs();
         assertThat(runs).hasSize(2 * SOLD);
@@ -75,13 +77,14 @@ class ScatteredItemsTest {
             assertThat(run.count()).isEqualTo(1);
             assertThat(run.state().status()).isEqualTo(run.first() % 2 == 0 ? ItemState.SOLD : ItemState.RELEASED);
         }
-        List<ItemJourneyStep> journey = DATABASES.inTransaction(ORGANISATION, () -> MODEL.journey(REF, 2 * SOLD - 2));
+        List<ItemJourneyStep> journey =
+                DATABASES.inTransaction(ORGANISATION, () -> MODEL.journey(new BatchRef(REF), 2 * SOLD - 2));
         assertThat(journey).extracting(ItemJourneyStep::act).containsExactly("release", "sell");
     }
 
     @Test
     void salesOfManyProductsNeedNoMoreStatementsThanThoseOfTwo() {
-        ChainVisibility seller = new ChainVisibility(Set.of(BRAND), Set.of(BRAND), Set.of());
+        ChainVisibility seller = new ChainVisibility(Set.of(new PartyId(BRAND)), Set.of(new PartyId(BRAND)), Set.of());
         List<String> refs =
                 IntStream.range(10, 40).mapToObj(number -> "MAN" + number).toList();
         write(seller, new ProductStatement(PRODUCT, Optional.empty(), Optional.empty(), HASH));
@@ -95,7 +98,7 @@ class ScatteredItemsTest {
 
         assertThat(ofMany).isLessThanOrEqualTo(ofTwo);
         for (String ref : refs) {
-            List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(ref));
+            List<ItemStateRun> runs = DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(new BatchRef(ref)));
             assertThat(runs).extracting(ItemStateRun::count).containsExactly(50, 2, 48);
         }
     }
@@ -108,7 +111,7 @@ class ScatteredItemsTest {
 
     @Test
     void anOrganisationThatMayNotSeeTheItemsHasNearlyNoWork() {
-        assertThat(statementsOfTheSale(new ChainVisibility(Set.of(STRANGER), Set.of(), Set.of())))
+        assertThat(statementsOfTheSale(new ChainVisibility(Set.of(new PartyId(STRANGER)), Set.of(), Set.of())))
                 .isLessThan(10);
         assertThat(runs()).isEmpty();
     }
@@ -128,15 +131,16 @@ class ScatteredItemsTest {
             DATABASES.inTransaction(ORGANISATION, () -> {
                 ItemRunBuffer runs =
                         APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
-                runs.preload(REF, spans);
-                spans.forEach(span -> runs.change(REF, span, state -> state.withCustodian(who)));
+                runs.preload(new BatchRef(REF), spans);
+                spans.forEach(
+                        span -> runs.change(new BatchRef(REF), span, state -> state.withCustodian(new PartyId(who))));
                 runs.flush();
                 return true;
             });
         }
         String[] stored = new String[holders.length];
-        runs().forEach(run ->
-                Arrays.fill(stored, run.first(), run.last() + 1, run.state().custodian()));
+        runs().forEach(run -> Arrays.fill(
+                stored, run.first(), run.last() + 1, run.state().custodian().value()));
         assertThat(stored).isEqualTo(holders);
         assertThat(runs()).as("equal neighbours in one row").hasSize(changesOf(holders));
     }
@@ -152,19 +156,19 @@ class ScatteredItemsTest {
                 ItemRunBuffer written =
                         APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
                 held.forEach(span -> written.change(
-                        "0THER",
+                        new BatchRef("0THER"),
                         new IndexSpan(Math.max(0, span.first() - 5), span.last()),
-                        state -> state.withCustodian(BRAND)));
+                        state -> state.withCustodian(new PartyId(BRAND))));
                 written.flush();
 
                 ItemRunBuffer read =
                         APPLICATION.the(ItemRunTableRepository.class).buffer(ItemRunTable.READ_MODEL);
-                read.preload("0THER", asked);
+                read.preload(new BatchRef("0THER"), asked);
                 return assertThat(asked)
-                        .flatMap(span -> read.within("0THER", span))
+                        .flatMap(span -> read.within(new BatchRef("0THER"), span))
                         .extracting(run -> run.state().custodian())
                         .hasSameSizeAs(asked)
-                        .containsOnly(BRAND);
+                        .containsOnly(new PartyId(BRAND));
             });
         }
     }
@@ -180,7 +184,7 @@ class ScatteredItemsTest {
     }
 
     private static List<ItemStateRun> runs() {
-        return DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(REF));
+        return DATABASES.inTransaction(ORGANISATION, () -> MODEL.runs(new BatchRef(REF)));
     }
 
     private long statementsOfTheSale(ChainVisibility slice) {

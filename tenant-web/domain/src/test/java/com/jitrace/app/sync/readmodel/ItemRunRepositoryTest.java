@@ -2,6 +2,8 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -39,16 +41,16 @@ class ItemRunRepositoryTest {
     private static final String REF = "R0WS1";
     private static final int ITEMS = 5 * StoredItemRun.GROUP_ITEMS + 7;
     private static final IndexSpan ALL = new IndexSpan(0, ITEMS - 1);
-    private static final ItemState STOCK =
-            new ItemState(ItemState.RELEASED, new ItemState.Custody("shop", "", "DE-HH"), "", "", "lot");
+    private static final ItemState STOCK = new ItemState(
+            ItemState.RELEASED, new ItemState.Custody(new PartyId("shop"), PartyId.NONE, "DE-HH"), "", "", "lot");
 
     private static final List<UnaryOperator<ItemState>> OTHER_CHANGES = List.of(
             state -> STOCK,
             state -> STOCK.withUnit("case"),
-            state -> STOCK.withAddressee("far"),
+            state -> STOCK.withAddressee(new PartyId("far")),
             state -> state.withLot("other"),
-            state -> state.withAddressee("").soldIn("DE-BE"),
-            state -> state.withAddressee("").soldIn(""),
+            state -> state.withAddressee(PartyId.NONE).soldIn("DE-BE"),
+            state -> state.withAddressee(PartyId.NONE).soldIn(""),
             state -> ItemState.UNTOLD);
 
     private final Random random = new Random(TestSeed.or(68));
@@ -110,14 +112,14 @@ class ItemRunRepositoryTest {
         List<ItemRun> stock = runs(state ->
                 state.status().equals(ItemState.RELEASED) && state.addressee().isEmpty());
         int offset = random.nextInt(stock.size() + 1);
-        assertThat(MODEL.held(List.of("shop"), ReadModelQueries.Side.IN_STOCK, offset, 2))
+        assertThat(MODEL.held(List.of(new PartyId("shop")), ReadModelQueries.Side.IN_STOCK, offset, 2))
                 .isEqualTo(stock.stream().skip(offset).limit(2).toList());
         assertThat(Sql.of(
                                 "SELECT SUM(?) FROM rm_run WHERE status = 'released' AND addressee = ''",
                                 ItemRunRepository.UNMARKED_ITEMS)
                         .number(session))
                 .isEqualTo(stock.stream().mapToInt(row -> row.run().count()).sum());
-        assertThat(itemRunRepository.states(List.of(REF), List.of(ItemState.SOLD)).stream()
+        assertThat(itemRunRepository.states(List.of(new BatchRef(REF)), List.of(ItemState.SOLD)).stream()
                         .map(ItemRunRepository.StateInBatch::state)
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(states)
@@ -128,8 +130,8 @@ class ItemRunRepositoryTest {
 
     private void assertPart(Session session, IndexSpan span) {
         int item = span.first();
-        assertThat(MODEL.state(REF, item)).isEqualTo(states[item]);
-        assertThat(MODEL.stateAtCursor(REF, item).state()).isEqualTo(states[item]);
+        assertThat(MODEL.state(new BatchRef(REF), item)).isEqualTo(states[item]);
+        assertThat(MODEL.stateAtCursor(new BatchRef(REF), item).state()).isEqualTo(states[item]);
         assertThat(Sql.of(
                                 "SELECT COUNT(*) FROM rm_run r WHERE ? BETWEEN first_index AND last_index AND status = 'released' AND ?",
                                 item,
@@ -140,7 +142,7 @@ class ItemRunRepositoryTest {
         Map<ItemState, Long> counts = Arrays.stream(states, span.first(), span.last() + 1)
                 .filter(state -> !state.equals(ItemState.UNTOLD))
                 .collect(Collectors.groupingBy(state -> state.withUnit("").withLot(""), Collectors.counting()));
-        assertThat(APPLICATION.the(ItemRunRepository.class).countByState(REF, span))
+        assertThat(APPLICATION.the(ItemRunRepository.class).countByState(new BatchRef(REF), span))
                 .isEqualTo(counts);
 
         BitSet asked = new BitSet();
@@ -148,7 +150,7 @@ class ItemRunRepositoryTest {
         String[] statuses = new String[ITEMS];
         Arrays.fill(statuses, "");
         MODEL.standings(
-                REF,
+                new BatchRef(REF),
                 asked,
                 (first, last, status, custodian, addressee) -> Arrays.fill(statuses, first, last + 1, status));
         asked.stream().forEach(index -> assertThat(statuses[index]).isEqualTo(states[index].status()));
@@ -160,7 +162,7 @@ class ItemRunRepositoryTest {
                         .mapToObj(item -> new ItemStateRun(item, item, states[item]))
                         .toList())
                 .stream()
-                .map(run -> new ItemRun(REF, run))
+                .map(run -> new ItemRun(new BatchRef(REF), run))
                 .toList();
     }
 
@@ -170,11 +172,14 @@ class ItemRunRepositoryTest {
     }
 
     private void sell(ItemRunBuffer rows, int item) {
-        change(rows, new IndexSpan(item, item), state -> state.withAddressee("").soldIn("DE-HH"));
+        change(
+                rows,
+                new IndexSpan(item, item),
+                state -> state.withAddressee(PartyId.NONE).soldIn("DE-HH"));
     }
 
     private void change(ItemRunBuffer rows, IndexSpan span, UnaryOperator<ItemState> change) {
-        rows.change(REF, span, change);
+        rows.change(new BatchRef(REF), span, change);
         IntStream.rangeClosed(span.first(), span.last()).forEach(item -> states[item] = change.apply(states[item]));
     }
 

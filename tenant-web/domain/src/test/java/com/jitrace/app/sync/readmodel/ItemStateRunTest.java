@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.text.IndexSpan;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,13 +35,13 @@ class ItemStateRunTest {
 
     @Test
     void itemsThatNobodyToldOfStartAsUntold() {
-        List<ItemStateRun> runs =
-                ItemStateRun.change(List.of(new ItemStateRun(5, 6, ISSUED)), spans(3, 8), s -> s.withCustodian("c"));
+        List<ItemStateRun> runs = ItemStateRun.change(
+                List.of(new ItemStateRun(5, 6, ISSUED)), spans(3, 8), s -> s.withCustodian(new PartyId("c")));
         assertThat(runs)
                 .containsExactly(
-                        new ItemStateRun(3, 4, ItemState.UNTOLD.withCustodian("c")),
-                        new ItemStateRun(5, 6, ISSUED.withCustodian("c")),
-                        new ItemStateRun(7, 8, ItemState.UNTOLD.withCustodian("c")));
+                        new ItemStateRun(3, 4, ItemState.UNTOLD.withCustodian(new PartyId("c"))),
+                        new ItemStateRun(5, 6, ISSUED.withCustodian(new PartyId("c"))),
+                        new ItemStateRun(7, 8, ItemState.UNTOLD.withCustodian(new PartyId("c"))));
     }
 
     @Test
@@ -54,11 +55,11 @@ class ItemStateRunTest {
             for (int i = random.nextInt(20); i < items.length; i += 1 + random.nextInt(20)) {
                 int first = i;
                 for (int length = random.nextInt(8); length >= 0 && i < items.length; length--, i++) {
-                    items[i] = (items[i] == null ? ItemState.UNTOLD : items[i]).withCustodian(who);
+                    items[i] = (items[i] == null ? ItemState.UNTOLD : items[i]).withCustodian(new PartyId(who));
                 }
                 spans.add(new IndexSpan(first, i - 1));
             }
-            runs = ItemStateRun.change(runs, spans, s -> s.withCustodian(who));
+            runs = ItemStateRun.change(runs, spans, s -> s.withCustodian(new PartyId(who)));
             assertThat(runs).isEqualTo(asRuns(items));
         }
     }
@@ -84,11 +85,11 @@ class ItemStateRunTest {
 
     @Test
     void aCorrectionRestoresWhatWasFoundButLeavesOutOfAUnitWhatCameOutOfOne() {
-        ItemState packed = RELEASED.withCustodian("sender").withUnit("u");
-        ItemState now = RELEASED.withCustodian("receiver").withStatus(ItemState.SOLD);
-        assertThat(now.asBefore(packed)).isEqualTo(RELEASED.withCustodian("receiver"));
-        assertThat(now.asBefore(RELEASED.withCustodian("sender").withAddressee("x")))
-                .isEqualTo(RELEASED.withCustodian("sender").withAddressee("x"));
+        ItemState packed = RELEASED.withCustodian(new PartyId("sender")).withUnit("u");
+        ItemState now = RELEASED.withCustodian(new PartyId("receiver")).withStatus(ItemState.SOLD);
+        assertThat(now.asBefore(packed)).isEqualTo(RELEASED.withCustodian(new PartyId("receiver")));
+        assertThat(now.asBefore(RELEASED.withCustodian(new PartyId("sender")).withAddressee(new PartyId("x"))))
+                .isEqualTo(RELEASED.withCustodian(new PartyId("sender")).withAddressee(new PartyId("x")));
     }
 
     private static List<IndexSpan> spans(int first, int last) {

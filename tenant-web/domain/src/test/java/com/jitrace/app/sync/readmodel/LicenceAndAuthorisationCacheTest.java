@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.key.OrganisationKeyRepository;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.testing.TestApplication;
@@ -34,7 +35,7 @@ class LicenceAndAuthorisationCacheTest {
 
         @Override
         public List<CertifiedLicence> licences() {
-            return List.of(new CertifiedLicence("a".repeat(32), BRAND, granted, 1_000));
+            return List.of(new CertifiedLicence("a".repeat(32), new PartyId(BRAND), granted, 1_000));
         }
 
         @Override

@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -82,10 +83,11 @@ class RunQueriesTest {
             List<Integer> ofParts = new ArrayList<>();
             application
                     .the(ReadModelQueries.class)
-                    .standings(REF, items, (first, last, status, custodian, addressee) -> ofRuns.add(first));
+                    .standings(
+                            new BatchRef(REF), items, (first, last, status, custodian, addressee) -> ofRuns.add(first));
             application
                     .the(PartQueries.class)
-                    .insideNow(REF, items, (first, last, parentRef, parentIndex) -> ofParts.add(first));
+                    .insideNow(new BatchRef(REF), items, (first, last, parentRef, parentIndex) -> ofParts.add(first));
             return List.of(ofRuns, ofParts);
         });
     }
@@ -103,11 +105,11 @@ class RunQueriesTest {
                     .store(
                             ItemRunTable.READ_MODEL,
                             runs.stream()
-                                    .map(run -> new StoredItemRun(REF, run))
+                                    .map(run -> new StoredItemRun(new BatchRef(REF), run))
                                     .toList());
             return application
                     .the(ItemRunTableRepository.class)
-                    .read(ItemRunTable.READ_MODEL, REF, List.of(new IndexSpan(0, Integer.MAX_VALUE)));
+                    .read(ItemRunTable.READ_MODEL, new BatchRef(REF), List.of(new IndexSpan(0, Integer.MAX_VALUE)));
         });
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.HiddenCodeUrl;
 import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.governance.branddomain.ServedDomainCache;
 import com.jitrace.app.governance.branddomain.ServedDomainCache.ServedDomain;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import com.jitrace.app.web.security.HttpRefusal;
@@ -148,7 +149,7 @@ public class BrandDomainFilter implements Filter {
     private Stream<OrganisationId> brandsNamed(HttpServletRequest request, String path) {
         Matcher media = MEDIA.matcher(path);
         if (media.lookingAt()) {
-            return codeBatchIssuerRepository.owner(media.group(1)).stream();
+            return codeBatchIssuerRepository.owner(new BatchRef(media.group(1))).stream();
         }
         if (path.startsWith(HiddenCodeUrl.PATH)) {
             return ScannedLabelText.code(path).flatMap(code -> codeBatchIssuerRepository.owner(code.ref())).stream();

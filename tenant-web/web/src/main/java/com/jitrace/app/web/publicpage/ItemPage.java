@@ -13,6 +13,7 @@ import com.jitrace.app.extension.PackPageSection;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.Texts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -249,7 +250,7 @@ public final class ItemPage {
             String inConsole = "/console/picture?hash=" + hash;
             return new Shown(inConsole, inConsole, description);
         }
-        String address = "/media/" + verdict.item().map(item -> item.ref()).orElse("") + "/" + hash;
+        String address = "/media/" + verdict.item().map(item -> item.ref()).orElse(BatchRef.NONE) + "/" + hash;
         return new Shown(address + ".jpg", address + MediaServlet.SMALL + ".jpg", description);
     }
 
@@ -269,7 +270,7 @@ public final class ItemPage {
 
     /** Documents and videos; those in the page's language come first. */
     public List<PageMediaFile> files() {
-        String ref = verdict.item().map(item -> item.ref()).orElse("");
+        BatchRef ref = verdict.item().map(item -> item.ref()).orElse(BatchRef.NONE);
         return verdict.product()
                 .map(sheet -> PageMediaFile.of(sheet, ref, text))
                 .orElse(List.of());

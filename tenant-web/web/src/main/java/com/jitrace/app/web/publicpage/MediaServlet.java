@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.pagefact.PublicItemFileService;
 import com.jitrace.app.goods.media.MediaFile;
 import com.jitrace.app.goods.media.MediaFileFinder;
 import com.jitrace.app.goods.media.PictureService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.projection.CodeBatchIssuerRepository;
 import jakarta.inject.Inject;
@@ -55,7 +56,7 @@ public class MediaServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Matcher path = PATH.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
         Optional<OrganisationId> brand =
-                path.matches() ? codeBatchIssuerRepository.owner(path.group(1)) : Optional.empty();
+                path.matches() ? codeBatchIssuerRepository.owner(new BatchRef(path.group(1))) : Optional.empty();
         boolean given = brand.isPresent()
                 && (PICTURE.equals(path.group(4))
                         ? isPictureGiven(brand.get(), path, response)
@@ -75,9 +76,9 @@ public class MediaServlet extends HttpServlet {
         Matcher path =
                 OF_ITEM.matcher(Optional.ofNullable(request.getPathInfo()).orElse(""));
         Optional<OrganisationId> brand =
-                path.matches() ? codeBatchIssuerRepository.owner(path.group(1)) : Optional.empty();
+                path.matches() ? codeBatchIssuerRepository.owner(new BatchRef(path.group(1))) : Optional.empty();
         Optional<MediaFile> file = brand.flatMap(owner -> publicItemFileService.find(
-                        owner, path.group(1), Integer.parseInt(path.group(2)), path.group(3)))
+                        owner, new BatchRef(path.group(1)), Integer.parseInt(path.group(2)), path.group(3)))
                 .filter(found -> found.kind().ending().equals(path.group(4)));
         if (file.isPresent()) {
             new FileRangeResponder(

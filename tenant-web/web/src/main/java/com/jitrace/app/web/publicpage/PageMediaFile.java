@@ -2,6 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.ByteSizeFormat;
 import com.jitrace.app.text.Texts;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ import java.util.List;
  * @param sha256 as registered by the brand
  */
 public record PageMediaFile(String address, String title, String language, String what, String sha256) {
-    static List<PageMediaFile> of(ProductData sheet, String ref, Texts text) {
+    static List<PageMediaFile> of(ProductData sheet, BatchRef ref, Texts text) {
         String own = text.language().tag();
         return sheet.media().stream()
                 .sorted(Comparator.comparing(media -> !isIn(media, own)))

@@ -16,6 +16,7 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Organisation;
@@ -114,7 +115,7 @@ public class PreviewServlet extends HttpServlet {
     /** The requested product, else the first one. */
     private Optional<Product> product(SignedInUser who, String id) {
         return productCatalogue
-                .find(who.organisation(), id)
+                .find(who.organisation(), new ProductId(id))
                 .or(() -> productCatalogue.all(who.organisation()).stream().findFirst());
     }
 
@@ -125,7 +126,10 @@ public class PreviewServlet extends HttpServlet {
                 .flatMap(ref -> codeLookup.findBatch(ref).stream())
                 .map(batch -> batch.item(
                         Code.withCheck(batch.ref()
-                                + "0".repeat(Code.LENGTH - 1 - batch.ref().length())),
+                                + "0"
+                                        .repeat(Code.LENGTH
+                                                - 1
+                                                - batch.ref().value().length())),
                         0))
                 .findFirst();
     }

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.catalogue.ProductWebLink;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class ProductSection {
     }
 
     public String address(ProductMediaLink video) {
-        return video.address(wording.verdict().item().map(IssuedItem::ref).orElse(""));
+        return video.address(wording.verdict().item().map(IssuedItem::ref).orElse(BatchRef.NONE));
     }
 
     /** Of each type, those in the reader's language. */

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -29,9 +30,9 @@ public interface GoodsFields {
         if (unit().isPresent()) {
             return new GoodsSelection.OfUnit(unit().get());
         }
-        String batch = batch().orElseThrow(() -> RequestValidation.refuse(
+        BatchRef batch = new BatchRef(batch().orElseThrow(() -> RequestValidation.refuse(
                 "FIELD_MISSING",
-                "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\"."));
+                "Name the goods: \"codes\" (codes and SSCCs), \"unit\", or \"batch\" with \"first\" and \"last\".")));
         return new GoodsSelection.Range(
                 batch, RequestValidation.whole(first(), "first"), RequestValidation.whole(last(), "last"));
     }

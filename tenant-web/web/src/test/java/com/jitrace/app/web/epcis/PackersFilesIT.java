@@ -86,7 +86,7 @@ class PackersFilesIT extends TabletTrade {
         assertThat(adoptions).extracting(row -> row.getInt("count")).containsExactly(8);
         assertThat(IntStream.range(0, 8)
                         .mapToObj(index -> stateOf(adoptions.getFirst().getString("batch"), index)))
-                .allMatch(state -> state.custodian().equals(DEALER.party)
+                .allMatch(state -> state.custodian().value().equals(DEALER.party)
                         && state.addressee().isEmpty())
                 .extracting(ItemState::status)
                 .containsExactly("sold", "released", "released", "released", "released", "released", "sold", "sold");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.jitrace.app.exchange.epcis.format.Epc;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnershipRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -135,12 +136,12 @@ class PartnershipsIT {
         assertThat(Stream.of(RIVALS.dismissed, RIVALS.distributor, RIVALS.printer)
                         .map(one -> tier(ADMIN, one.party()).getString("state")))
                 .containsExactly("ENDED", "ACTIVE", "ACTIVE");
-        Set<String> readers = APPLICATION
+        Set<PartyId> readers = APPLICATION
                 .the(Databases.class)
                 .inTransaction(
                         BRAND.organisation.id(),
                         () -> APPLICATION.the(PartnershipRepository.class).codeReaders());
-        assertThat(readers).containsExactly(RIVALS.distributor.party());
+        assertThat(readers).containsExactly(new PartyId(RIVALS.distributor.party()));
     }
 
     @Test

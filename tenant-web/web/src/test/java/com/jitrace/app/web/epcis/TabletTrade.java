@@ -6,6 +6,7 @@ import static com.jitrace.app.web.epcis.TestEpcis.newSscc;
 
 import com.jitrace.app.exchange.epcis.capture.PendingEpcisEventService;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Sql;
@@ -77,7 +78,7 @@ abstract class TabletTrade {
                 .the(Databases.class)
                 .readOnly(
                         BRAND.organisation.id(),
-                        () -> APPLICATION.the(ReadModelQueries.class).state(ref, index));
+                        () -> APPLICATION.the(ReadModelQueries.class).state(new BatchRef(ref), index));
     }
 
     long underWay() {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -260,7 +261,8 @@ class ItemFactsIT {
         DocumentCommitmentStatement copy = new DocumentCommitmentStatement(
                 JsonFactory.read(note).getJsonObject("body").getString("doc"));
         long row = databases.inTransaction(
-                partner.organisation.id(), () -> outbox.addAgain(partner.organisation.id(), partner.party, copy));
+                partner.organisation.id(),
+                () -> outbox.addAgain(partner.organisation.id(), new PartyId(partner.party), copy));
         APPLICATION.settleAndPublish();
         String batch = databases
                 .inTransaction(partner.organisation.id(), () -> outbox.certified(row))

@@ -18,6 +18,7 @@ import com.jitrace.app.consumer.verification.VerdictJson;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.text.Language;
@@ -285,7 +286,7 @@ class ItemPageTest {
                 new ProductMediaLink("cd".repeat(32), "video/mp4", 4_200_000, "如何开瓶", "zh-CN"));
         ProductData sheet = new ProductData(
                 "Estate Red", "", Map.of(), List.of(), List.of(), List.of(), List.of(), media, Map.of());
-        assertThat(PageMediaFile.of(sheet, "7QK2M", Texts.in(Language.ENGLISH)))
+        assertThat(PageMediaFile.of(sheet, new BatchRef("7QK2M"), Texts.in(Language.ENGLISH)))
                 .extracting(PageMediaFile::title, PageMediaFile::what, PageMediaFile::address)
                 .containsExactly(
                         tuple(
@@ -293,7 +294,7 @@ class ItemPageTest {
                                 "document, PDF, 120 kB",
                                 "/media/7QK2M/" + "ab".repeat(32) + ".pdf"),
                         tuple("如何开瓶", "video, MP4, 4.2 MB", "/media/7QK2M/" + "cd".repeat(32) + ".mp4"));
-        assertThat(PageMediaFile.of(sheet, "7QK2M", Texts.in(Language.CHINESE)))
+        assertThat(PageMediaFile.of(sheet, new BatchRef("7QK2M"), Texts.in(Language.CHINESE)))
                 .extracting(PageMediaFile::title, PageMediaFile::what)
                 .containsExactly(tuple("如何开瓶", "视频, MP4, 4.2 MB"), tuple("Serving and keeping", "文件, PDF, 120 kB"));
     }

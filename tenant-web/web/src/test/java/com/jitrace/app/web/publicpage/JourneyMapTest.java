@@ -3,6 +3,8 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -51,7 +53,14 @@ class JourneyMapTest {
     private static List<Verdict.Step> journey(String... regions) {
         return Arrays.stream(regions)
                 .map(region -> new Verdict.Step(
-                        new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 9, "ship", "p", "")
+                        new ItemJourneyStep(
+                                        new ItemJourneyStep.Id(1, 0),
+                                        new BatchRef("7F3KQ"),
+                                        0,
+                                        9,
+                                        "ship",
+                                        new PartyId("p"),
+                                        PartyId.NONE)
                                 .at(new ItemJourneyStep.Circumstances(0, "", region, ""), 1, 1),
                         "",
                         true,

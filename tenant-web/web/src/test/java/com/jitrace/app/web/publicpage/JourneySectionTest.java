@@ -3,6 +3,8 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import java.time.LocalDate;
 import java.util.List;
@@ -21,7 +23,14 @@ class JourneySectionTest {
     private static Optional<String> remarkOnFirst(String... acts) {
         List<Verdict.Step> steps = Stream.of(acts)
                 .map(act -> new Verdict.Step(
-                        new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), "7F3KQ", 0, 0, act, "a".repeat(32), ""),
+                        new ItemJourneyStep(
+                                new ItemJourneyStep.Id(1, 0),
+                                new BatchRef("7F3KQ"),
+                                0,
+                                0,
+                                act,
+                                new PartyId("a".repeat(32)),
+                                PartyId.NONE),
                         "",
                         true,
                         LocalDate.EPOCH))

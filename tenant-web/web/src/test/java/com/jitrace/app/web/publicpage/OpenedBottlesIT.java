@@ -3,6 +3,8 @@ package com.jitrace.app.web.publicpage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
 import com.jitrace.app.organisation.account.Role;
@@ -347,14 +349,16 @@ class OpenedBottlesIT {
     private void watch(boolean watched) {
         assertThat(BRAND.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, watched)))
+                        () -> APPLICATION
+                                .the(OpenedItemSettingService.class)
+                                .setWatched(new ProductId(product), watched)))
                 .isTrue();
     }
 
     private static boolean withdraw(TestBrand brand, Batch bottles) {
         return brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(OpenedItemSettingService.class).withdraw(bottles.ref(), 0));
+                () -> APPLICATION.the(OpenedItemSettingService.class).withdraw(new BatchRef(bottles.ref()), 0));
     }
 
     private static String open(Batch bottles, int index, String place) {

@@ -10,6 +10,7 @@ import com.jitrace.app.consumer.ownership.OwnerScenes;
 import com.jitrace.app.consumer.ownership.TestOwner;
 import com.jitrace.app.consumer.scananalysis.CodeCopyMark;
 import com.jitrace.app.goods.mark.GoodsMarkKind;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.leaving.DataExportService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -226,7 +227,7 @@ class WarningsEverywhereIT {
         String product = brand.product("Sealed");
         brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, true));
+                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(new ProductId(product), true));
         Batch wine = brand.released(product, 2);
         brand.hiddenCodes(wine);
         Drinker drinker = new Drinker();

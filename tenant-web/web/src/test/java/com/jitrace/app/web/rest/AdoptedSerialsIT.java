@@ -271,7 +271,8 @@ class AdoptedSerialsIT {
                 .the(ProductCatalogue.class)
                 .withGtin(BRAND.organisation.id(), gtin)
                 .orElseThrow()
-                .id();
+                .id()
+                .value();
         BRAND.admin.post("parts/" + product, Body.of("tracing", "PIECE").and("characteristics", List.of()));
         BRAND.admin
                 .post("adoptions/permits", Body.of("gtin", gtin).and("partnerSerials", 1))

@@ -212,7 +212,7 @@ class AttachmentsIT {
         assertThat(FOUNDRY.organisation.as(
                         Role.SUPPLIER,
                         () -> APPLICATION.the(GateFeedbackService.class).newest()))
-                .filteredOn(answer -> answer.ref().equals(castings.ref()))
+                .filteredOn(answer -> answer.ref().value().equals(castings.ref()))
                 .map(answer -> answer.parts() + " " + answer.decision() + " "
                         + answer.ruleText().english())
                 .containsExactlyInAnyOrder("2 QUARANTINE No certificate.", "1 QUARANTINE ");

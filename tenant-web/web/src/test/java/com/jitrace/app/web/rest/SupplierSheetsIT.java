@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.verification.VerdictService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
@@ -132,7 +133,8 @@ class SupplierSheetsIT {
                                         .the(StoppedGoodsFinder.class)
                                         .expired(APPLICATION.clock().instant()))))
                 .hasEntrySatisfying(
-                        batch, listed -> assertThat(listed.cardinality()).isEqualTo(3));
+                        new BatchRef(batch),
+                        listed -> assertThat(listed.cardinality()).isEqualTo(3));
 
         foundry.send(header, "EXP-1,EX1," + future + ",12").expect(200);
         TestGate.assertDecision(gate.scan("EXP-1"), "ACCEPT");

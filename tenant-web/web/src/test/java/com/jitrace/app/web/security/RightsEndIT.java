@@ -3,6 +3,7 @@ package com.jitrace.app.web.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.governance.tier.PartnershipEndService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.PasswordLinkService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.passport.writing.PassportService;
@@ -169,7 +170,7 @@ class RightsEndIT {
                 "partnership ended",
                 () -> brand.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(PartnershipEndService.class).end(partner.party, "")));
+                        () -> APPLICATION.the(PartnershipEndService.class).end(new PartyId(partner.party), "")));
         endings.forEach((name, ending) -> {
             partner.authorise(TestPartner.scope("receive", "sell"));
             Batch goods = brand.released(brand.product(name), 2);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestCodes;
@@ -32,7 +34,7 @@ public final class TestBrand {
 
     private TestBrand(TestOrganisation organisation) {
         this.organisation = organisation;
-        party = organisation.party(organisation);
+        party = organisation.party(organisation).value();
         admin = ApiClient.of(organisation.person(Role.BRAND_ADMIN));
         secondAdmin = ApiClient.of(organisation.anotherPerson(Role.BRAND_ADMIN));
         user = ApiClient.of(organisation.person(Role.BRAND_USER));
@@ -74,12 +76,12 @@ public final class TestBrand {
 
     /** The id of a new product. */
     public String product(String name) {
-        return organisation.product(name);
+        return organisation.product(name).value();
     }
 
     /** New codes that are not released. */
     public Batch issued(String product, int count) {
-        String ref = organisation.codes(product, count);
+        String ref = organisation.codes(new ProductId(product), count);
         APPLICATION.settleAndPublish();
         List<Code> codes = TestCodes.first(ref, count);
         String gtin = admin.read("batches/" + ref).getString("gtin");
@@ -138,7 +140,7 @@ public final class TestBrand {
     public String gtin(String name) {
         return APPLICATION
                 .the(ProductCatalogue.class)
-                .find(organisation.id(), product(name))
+                .find(organisation.id(), new ProductId(product(name)))
                 .orElseThrow()
                 .gtin();
     }
@@ -153,7 +155,12 @@ public final class TestBrand {
         APPLICATION.settleAndPublish();
         return new Batch(
                 ref,
-                APPLICATION.the(CodeLookup.class).findBatch(ref).orElseThrow().productId(),
+                APPLICATION
+                        .the(CodeLookup.class)
+                        .findBatch(new BatchRef(ref))
+                        .orElseThrow()
+                        .productId()
+                        .value(),
                 gtin,
                 serials);
     }

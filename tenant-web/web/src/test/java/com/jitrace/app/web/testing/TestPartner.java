@@ -21,7 +21,7 @@ public final class TestPartner {
     public TestPartner(TestBrand brand, TestOrganisation organisation) {
         this.brand = brand;
         this.organisation = organisation;
-        party = organisation.party(brand.organisation);
+        party = organisation.party(brand.organisation).value();
         distributor = ApiClient.of(organisation.person(Role.DISTRIBUTOR));
         supplier = ApiClient.of(organisation.person(Role.SUPPLIER));
     }

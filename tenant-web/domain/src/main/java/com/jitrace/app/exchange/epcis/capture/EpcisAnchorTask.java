@@ -3,6 +3,7 @@ package com.jitrace.app.exchange.epcis.capture;
 import com.jitrace.app.exchange.epcis.capture.EpcisAnchorRepository.DueAnchor;
 import com.jitrace.app.exchange.epcis.format.EpcisEventFault;
 import com.jitrace.app.exchange.epcis.work.EpcisTask;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -68,7 +69,7 @@ class EpcisAnchorTask implements EpcisTask {
         return progress;
     }
 
-    private Progress advanceOne(DueAnchor anchor, Optional<String> author) {
+    private Progress advanceOne(DueAnchor anchor, Optional<PartyId> author) {
         return unitOfWork.inTransaction(() -> {
             epcisAnchorRepository
                     .lockLeaves(anchor.firstEvent(), anchor.submission())
@@ -77,7 +78,7 @@ class EpcisAnchorTask implements EpcisTask {
         });
     }
 
-    private void sendOrSettle(DueAnchor anchor, String leaves, Optional<String> author) {
+    private void sendOrSettle(DueAnchor anchor, String leaves, Optional<PartyId> author) {
         if (anchor.submission() == 0 && author.isPresent()) {
             SignedInUser who = unitOfWork.user();
             epcisAnchorRepository.markSent(

@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import java.util.List;
 
@@ -21,7 +22,7 @@ final class RunningEpcisCapture {
     final boolean givenUp;
     final boolean automatic;
     final long seenHeight;
-    final List<String> awaitedBatches;
+    final List<BatchRef> awaitedBatches;
     final long awaitedUntil;
     private final CaptureJobRepository captureJobRepository;
     private final EpcisCaptureRepository epcisCaptureRepository;
@@ -42,7 +43,7 @@ final class RunningEpcisCapture {
         revision = row.revision();
         automatic = row.automatic();
         seenHeight = row.seenHeight();
-        awaitedBatches = row.awaitedBatches().lines().toList();
+        awaitedBatches = row.awaitedBatches().lines().map(BatchRef::new).toList();
         awaitedUntil = row.awaitedUntil();
     }
 

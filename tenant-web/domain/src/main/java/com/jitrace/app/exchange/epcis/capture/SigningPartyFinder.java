@@ -1,5 +1,6 @@
 package com.jitrace.app.exchange.epcis.capture;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -27,7 +28,7 @@ class SigningPartyFinder {
     }
 
     /** Its own party, else always the same of those that it has for its brands; empty while the network takes no notes. */
-    Optional<String> of(OrganisationId self) {
+    Optional<PartyId> of(OrganisationId self) {
         return areAllowed()
                 ? organisationDirectory.parties(self, PartyScope.ACTIVE_OR_FORMER).stream()
                         .min(Comparator.comparing(

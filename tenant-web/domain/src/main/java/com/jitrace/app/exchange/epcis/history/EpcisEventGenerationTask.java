@@ -10,6 +10,8 @@ import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.background.WorkKind;
 import com.jitrace.app.organisation.background.WorkRunner;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -113,9 +115,9 @@ public class EpcisEventGenerationTask implements EpcisTask {
         if (leaves.isEmpty()) {
             return true;
         }
-        Set<String> own = Set.copyOf(organisationDirectory.partyIds(organisation));
+        Set<PartyId> own = Set.copyOf(organisationDirectory.partyIds(organisation));
         Portion portion = databases.inTransaction(organisation, () -> read(own, after));
-        Map<String, RevealedCodes> revealed = reveal(organisation, portion);
+        Map<BatchRef, RevealedCodes> revealed = reveal(organisation, portion);
         portion.entries().forEach(entry -> addSerials(entry, revealed));
         List<EpcisEventRepository.NewEvent> events = portion.entries().stream()
                 .map(entry -> new EpcisEventRepository.NewEvent(entry.event(codeLookup, revealed), entry.head.leaf()))
@@ -132,8 +134,8 @@ public class EpcisEventGenerationTask implements EpcisTask {
         return leaves.size() < ENTRIES_AT_ONCE_MAX && reached >= leaves.getLast();
     }
 
-    private Map<String, RevealedCodes> reveal(OrganisationId reader, Portion portion) {
-        Map<String, RevealedCodes> revealed = new HashMap<>();
+    private Map<BatchRef, RevealedCodes> reveal(OrganisationId reader, Portion portion) {
+        Map<BatchRef, RevealedCodes> revealed = new HashMap<>();
         portion.entries().stream()
                 .flatMap(RecordedEntryEvent::serials)
                 .collect(Collectors.groupingBy(
@@ -144,7 +146,7 @@ public class EpcisEventGenerationTask implements EpcisTask {
         return revealed;
     }
 
-    private void addSerials(RecordedEntryEvent entry, Map<String, RevealedCodes> revealed) {
+    private void addSerials(RecordedEntryEvent entry, Map<BatchRef, RevealedCodes> revealed) {
         entry.serials()
                 .forEach(range -> Optional.ofNullable(revealed.get(range.ref()))
                         .filter(RevealedCodes::isAdopted)
@@ -153,14 +155,15 @@ public class EpcisEventGenerationTask implements EpcisTask {
                                 () -> IntStream.rangeClosed(range.first(), range.last())
                                         .boxed()
                                         .collect(Collectors.toMap(
-                                                index -> new ItemReference(range.ref(), index),
+                                                index -> new ItemReference(
+                                                        range.ref().value(), index),
                                                 index -> codes.serial(index)
                                                         .orElseThrow()
                                                         .uri(Epc.HOST)))))));
     }
 
     /** It asks for the entries again, because the read model may have been emptied for a rebuild since. */
-    private Portion read(Set<String> own, long after) {
+    private Portion read(Set<PartyId> own, long after) {
         List<Long> leaves = entryFeedQueries.leavesAfter(after, ENTRIES_AT_ONCE_MAX);
         Set<String> captured = capturedEntryRepository.between(after + 1, leaves.isEmpty() ? after : leaves.getLast());
         List<RecordedEntryEvent> entries = new ArrayList<>();

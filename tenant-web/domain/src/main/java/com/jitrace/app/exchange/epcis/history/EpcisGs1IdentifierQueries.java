@@ -1,6 +1,8 @@
 package com.jitrace.app.exchange.epcis.history;
 
 import com.jitrace.app.goods.lot.ProductionLot;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -21,7 +23,7 @@ class EpcisGs1IdentifierQueries {
         this.session = session;
     }
 
-    Optional<String> gtinOf(String productId) {
+    Optional<String> gtinOf(ProductId productId) {
         return Sql.of("SELECT gtin FROM product WHERE id = ?", productId).first(session, row -> row.getString("gtin"));
     }
 
@@ -42,7 +44,7 @@ class EpcisGs1IdentifierQueries {
     }
 
     /** Of a partner's open sites, or of the organisation's own for ""; a site without one gives "". */
-    List<String> firstTwoGlns(String party) {
+    List<String> firstTwoGlns(PartyId party) {
         return Sql.of("SELECT gln FROM site WHERE party = ? AND closed = 0 AND copied = 0 LIMIT 2", party)
                 .texts(session);
     }

@@ -9,6 +9,8 @@ import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.chain.entry.ItemReference;
 import jakarta.json.JsonObject;
@@ -54,7 +56,7 @@ final class RecordedEntryEvent {
             Map.entry("disassemble", new Words("AssociationEvent", "DELETE", "disassembling", "")));
 
     /** @param author "" where the read model does not know it */
-    record Head(long leaf, String act, long at, String author, String region) {}
+    record Head(long leaf, String act, long at, PartyId author, String region) {}
 
     final Head head;
     final Map<ItemReference, String> adoptedEpcs = new HashMap<>();
@@ -101,7 +103,7 @@ final class RecordedEntryEvent {
      *
      * @param revealed the batches whose codes the reader may have
      */
-    ValidatedEpcisEvent event(CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
+    ValidatedEpcisEvent event(CodeLookup codeLookup, Map<BatchRef, RevealedCodes> revealed) {
         showsSerials &= serials().allMatch(range -> revealed.containsKey(range.ref()));
         Words words = Objects.requireNonNull(WORDS.get(head.act()));
         Instant at = Instant.ofEpochMilli(head.at());
@@ -138,7 +140,7 @@ final class RecordedEntryEvent {
     }
 
     private void addGoods(
-            JsonObjectBuilder event, boolean objects, CodeLookup codeLookup, Map<String, RevealedCodes> revealed) {
+            JsonObjectBuilder event, boolean objects, CodeLookup codeLookup, Map<BatchRef, RevealedCodes> revealed) {
         List<String> epcs = new ArrayList<>(units);
         boolean listed = listedItems() > 0;
         for (GoodsSelection.Range range : items) {
@@ -171,11 +173,11 @@ final class RecordedEntryEvent {
         }
     }
 
-    private String epc(Map<String, RevealedCodes> revealed, String ref, int index) {
+    private String epc(Map<BatchRef, RevealedCodes> revealed, BatchRef ref, int index) {
         return Optional.ofNullable(revealed.get(ref))
                 .filter(codes -> showsSerials)
                 .map(codes -> codes.isAdopted()
-                        ? adoptedEpcs.get(new ItemReference(ref, index))
+                        ? adoptedEpcs.get(new ItemReference(ref.value(), index))
                         : product(codes.batch()) + "/21/" + codes.code(index).value())
                 .orElse(EpcisEvent.ITEM_URN + ref + ":" + index);
     }

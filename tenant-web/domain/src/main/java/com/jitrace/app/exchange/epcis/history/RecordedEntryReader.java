@@ -9,6 +9,9 @@ import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.sync.readmodel.BatchLotAndProductQueries;
 import com.jitrace.app.sync.readmodel.CountedPartsMovement;
@@ -60,7 +63,7 @@ class RecordedEntryReader {
      * @param own the organisation's parties
      * @param captured the names of entries that have their events already
      */
-    List<RecordedEntryEvent> read(long leaf, Set<String> own, Set<String> captured) {
+    List<RecordedEntryEvent> read(long leaf, Set<PartyId> own, Set<String> captured) {
         List<ItemJourneyStep> steps =
                 itemEventRepository.after(new ItemJourneyStep.Id(leaf, -1), entryContentQueries.countSteps(leaf));
         // a partial lift ends the whole flag, and sets a new one for the rest
@@ -72,9 +75,9 @@ class RecordedEntryReader {
                 .toList();
     }
 
-    private Optional<RecordedEntryEvent> ofItems(List<ItemJourneyStep> steps, Set<String> own, Set<String> captured) {
+    private Optional<RecordedEntryEvent> ofItems(List<ItemJourneyStep> steps, Set<PartyId> own, Set<String> captured) {
         ItemJourneyStep first = steps.getFirst();
-        Set<String> refs = steps.stream().map(ItemJourneyStep::ref).collect(Collectors.toSet());
+        Set<BatchRef> refs = steps.stream().map(ItemJourneyStep::ref).collect(Collectors.toSet());
         long ownBatches = batchLotAndProductQueries.countOwn(refs);
         boolean takesPart =
                 Stream.of(first.author(), first.toParty(), first.sender()).anyMatch(own::contains);
@@ -127,14 +130,14 @@ class RecordedEntryReader {
         for (CountedPartsMovement counted : entryContentQueries.stockEvents(leaf)) {
             CountedPartsMovement.Flow flow = counted.flow();
             String[] item = (flow.to().contains("/") ? flow.to() : flow.from()).split("/", -1);
-            entry.parentItem = Optional.of(
-                    new GoodsSelection.Range(item[0], Integer.parseInt(item[1]), Integer.parseInt(item[1])));
+            entry.parentItem = Optional.of(new GoodsSelection.Range(
+                    new BatchRef(item[0]), Integer.parseInt(item[1]), Integer.parseInt(item[1])));
             entry.quantities.put(lot(counted.lot()), flow.qty());
         }
         return entry.parentItem.map(parent -> entry);
     }
 
-    private Optional<RecordedEntryEvent> ofStock(long leaf, Set<String> own) {
+    private Optional<RecordedEntryEvent> ofStock(long leaf, Set<PartyId> own) {
         return entryContentQueries.stockEvents(leaf).stream().findFirst().flatMap(counted -> {
             CountedPartsMovement.Flow flow = counted.flow();
             boolean built = !counted.act().equals("stock");
@@ -142,7 +145,7 @@ class RecordedEntryReader {
                     leaf, built ? counted.act() : act(flow), counted.blockTime(), counted.author(), counted.region()));
             entry.quantities.put(lot(counted.lot()), flow.qty());
             if (entry.head.act().equals("ship")) {
-                addParties(entry, flow.from(), flow.to(), own);
+                addParties(entry, new PartyId(flow.from()), new PartyId(flow.to()), own);
             }
             return built ? withParts(entry) : Optional.of(entry);
         });
@@ -169,25 +172,27 @@ class RecordedEntryReader {
             return Optional.empty();
         }
         long at = Math.max(all.getFirst().changedAt(), notBefore);
-        RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(leaf, act, at, "", ""));
+        RecordedEntryEvent entry = new RecordedEntryEvent(new RecordedEntryEvent.Head(leaf, act, at, PartyId.NONE, ""));
         entry.fields.add(
                 "persistentDisposition",
                 JsonFactory.object()
                         .add(
                                 act.equals("lift") ? "unset" : "set",
                                 JsonFactory.array().add("recalled")));
-        long batchCount = batchLotAndProductQueries.sizeOf(all.getFirst().target());
+        long batchCount =
+                batchLotAndProductQueries.sizeOf(new BatchRef(all.getFirst().target()));
         entry.showsSerials = batchCount > 0;
         for (RecallChange one : all) {
             String id = one.target();
             switch (one.scope()) {
-                case "items" -> entry.items.add(new GoodsSelection.Range(id, one.firstIndex(), one.lastIndex()));
+                case "items" ->
+                    entry.items.add(new GoodsSelection.Range(new BatchRef(id), one.firstIndex(), one.lastIndex()));
                 case "unit" -> entry.units.add(unit(id));
                 case "lot" -> entry.quantities.put(lot(id), 0L);
-                case "product" -> entry.quantities.put(product(id), 0L);
+                case "product" -> entry.quantities.put(product(new ProductId(id)), 0L);
                 default -> {
                     if (batchCount > 0) {
-                        entry.items.add(new GoodsSelection.Range(id, 0, (int) batchCount - 1));
+                        entry.items.add(new GoodsSelection.Range(new BatchRef(id), 0, (int) batchCount - 1));
                     } else {
                         entry.quantities.put("urn:jitrace:batch:" + id, 0L);
                     }
@@ -233,17 +238,17 @@ class RecordedEntryReader {
                                 .toList())));
     }
 
-    private void addParties(RecordedEntryEvent entry, String from, String to, Set<String> own) {
+    private void addParties(RecordedEntryEvent entry, PartyId from, PartyId to, Set<PartyId> own) {
         entry.fields
                 .add("sourceList", party("source", from, own))
                 .add("destinationList", party("destination", to, own));
     }
 
     /** The location is named only where the party has exactly one site, because a shipment goes to a party and not to a site. */
-    private JsonArrayBuilder party(String member, String party, Set<String> own) {
+    private JsonArrayBuilder party(String member, PartyId party, Set<PartyId> own) {
         JsonArrayBuilder list = JsonFactory.array()
                 .add(JsonFactory.object().add("type", "possessing_party").add(member, EpcisEvent.PARTY_URN + party));
-        List<String> glns = epcisGs1IdentifierQueries.firstTwoGlns(own.contains(party) ? "" : party);
+        List<String> glns = epcisGs1IdentifierQueries.firstTwoGlns(own.contains(party) ? PartyId.NONE : party);
         return glns.size() == 1 && !glns.getFirst().isEmpty()
                 ? list.add(
                         JsonFactory.object().add("type", "location").add(member, Epc.HOST + "/414/" + glns.getFirst()))
@@ -261,7 +266,7 @@ class RecordedEntryReader {
                 .orElse("urn:jitrace:unit:" + id);
     }
 
-    private String product(String id) {
+    private String product(ProductId id) {
         return epcisGs1IdentifierQueries
                 .gtinOf(id)
                 .map(gtin -> Epc.HOST + "/01/" + gtin)

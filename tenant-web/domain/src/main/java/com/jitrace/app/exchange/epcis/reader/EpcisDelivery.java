@@ -9,6 +9,7 @@ import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.code.ItemCodeAccessService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.SecurityEvent;
 import com.jitrace.app.organisation.account.SecurityLog;
 import com.jitrace.app.organisation.session.RequestOrigin;
@@ -44,7 +45,7 @@ public final class EpcisDelivery {
     private final Factory services;
     private final OrganisationId organisation;
     private final Optional<ReaderKeyQueries.ReaderKey> approvedKey;
-    private final Map<String, Boolean> readableByRef = new HashMap<>();
+    private final Map<BatchRef, Boolean> readableByRef = new HashMap<>();
     private final Set<IssuedItem> delivered = new HashSet<>();
 
     private EpcisDelivery(Factory services, OrganisationId organisation, String keyId) {
@@ -113,7 +114,7 @@ public final class EpcisDelivery {
         epcs.forEach(epc -> canonical.computeIfAbsent(epc, Epc::canonical));
         Map<String, Code> codes = services.codeLookup.read(organisation, canonical.values());
         Map<Code, IssuedItem> issued = services.codeLookup.locate(codes.values());
-        Map<String, Boolean> guessable = new HashMap<>();
+        Map<BatchRef, Boolean> guessable = new HashMap<>();
         Map<String, IssuedItem> items = new HashMap<>();
         canonical.forEach((epc, link) -> Optional.ofNullable(codes.get(link))
                 .map(issued::get)

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.adoption.SerialAdoptionPermitRepository;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.movement.PartnerGoodsQueries;
 import com.jitrace.app.goods.serial.AuthorisedProducers;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.SiteRepository;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -71,7 +72,7 @@ class EpcisCaptureLookupFactory {
                         .flatMap(brand -> organisationDirectory.find(brand).stream())
                         .toList());
         Map<String, Boolean> routes = new HashMap<>();
-        Map<String, Boolean> silent = new HashMap<>();
+        Map<PartyId, Boolean> silent = new HashMap<>();
         return new EpcisMappingContext(
                 self,
                 plan,

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.app.text.Language;
@@ -106,7 +107,7 @@ public record EpcisEventStep(
     MovementAction action() {
         return switch (kind) {
             case RELEASE -> MovementAction.Release.of(other, days());
-            case SHIP -> new MovementAction.Ship(other, advice, forPartner);
+            case SHIP -> new MovementAction.Ship(new PartyId(other), advice, forPartner);
             case RECEIVE -> new MovementAction.Receive(forPartner);
             case CANCEL -> new MovementAction.Cancel();
             case SELL -> new MovementAction.Sell(forPartner);

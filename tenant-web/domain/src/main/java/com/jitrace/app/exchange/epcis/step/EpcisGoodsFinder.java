@@ -8,6 +8,7 @@ import com.jitrace.app.goods.code.ItemCodeAccessService.CodePurpose;
 import com.jitrace.app.goods.code.ItemCodeAccessService.RevealedCodes;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -79,7 +80,7 @@ class EpcisGoodsFinder {
                     .filter(label -> known.contains(ids.get(label)))
                     .collect(Collectors.toSet());
         });
-        Map<String, Optional<RevealedCodes>> opened = new HashMap<>();
+        Map<BatchRef, Optional<RevealedCodes>> opened = new HashMap<>();
         return new DocumentEpcResolver(
                 items,
                 outline.parents,
@@ -98,7 +99,7 @@ class EpcisGoodsFinder {
     }
 
     private DocumentPackingTracker.Contents contents(
-            OrganisationId self, String name, EpcisStepPlan plan, Map<String, Optional<RevealedCodes>> opened) {
+            OrganisationId self, String name, EpcisStepPlan plan, Map<BatchRef, Optional<RevealedCodes>> opened) {
         DocumentPackingTracker.Contents contents = DocumentPackingTracker.Contents.none();
         databases
                 .readOnly(self, () -> unitLabelRepository.unit(name).map(id -> epcisGoodsQueries.findUnit(id)))

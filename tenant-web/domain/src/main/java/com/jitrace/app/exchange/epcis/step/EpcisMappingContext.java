@@ -4,6 +4,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.serial.AuthorisedProducers;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -30,8 +31,8 @@ record EpcisMappingContext(
         Function<IssuedItem, ItemState> states,
         AuthorisedProducers makers,
         Set<String> outsideCustomers,
-        BiPredicate<OrganisationId, String> mayShip,
-        Predicate<String> isSilent) {
+        BiPredicate<OrganisationId, PartyId> mayShip,
+        Predicate<PartyId> isSilent) {
     private static final Set<AuthorisableAct> ACTS_OF_MAKERS = Set.of(
             AuthorisableAct.RELEASE,
             AuthorisableAct.PACK,
@@ -76,7 +77,7 @@ record EpcisMappingContext(
                         && isWith(states.apply(item), party));
     }
 
-    private static boolean isWith(ItemState state, String party) {
+    private static boolean isWith(ItemState state, PartyId party) {
         return state.status().equals(ItemState.RELEASED)
                 && state.custody().holder().equals(party);
     }
@@ -88,7 +89,7 @@ record EpcisMappingContext(
                         .orElseGet(() -> makers.makesAny(party)));
     }
 
-    private boolean isWithBrand(ItemState state, String packer) {
+    private boolean isWithBrand(ItemState state, PartyId packer) {
         return state.status().equals(ItemState.ISSUED)
                 || (state.custodian().equals(directory.ownParty(self))
                         && !state.addressee().equals(packer));

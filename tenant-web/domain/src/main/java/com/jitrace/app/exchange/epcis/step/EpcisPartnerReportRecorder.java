@@ -11,6 +11,7 @@ import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.Party;
@@ -114,7 +115,13 @@ class EpcisPartnerReportRecorder {
     }
 
     private Subject store(Party party, ReportedGoods report, AlertFinding.Goods goods, List<Integer> indexes) {
-        String name = String.join(" ", party.id(), report.disposition(), goods.productId(), goods.ref(), goods.lot())
+        String name = String.join(
+                        " ",
+                        party.id().value(),
+                        report.disposition(),
+                        goods.productId().value(),
+                        goods.ref().value(),
+                        goods.lot())
                 .strip();
         partnerGoodsReportRepository.add(name, report.eventId(), goods.ref(), indexes);
         return new Subject(name, report.disposition(), goods);
@@ -126,6 +133,6 @@ class EpcisPartnerReportRecorder {
         return Gtin.read(Epc.part(epc, "01"))
                 .flatMap(productRepository::findByGtin)
                 .map(product -> new AlertFinding.Goods(
-                        product.id(), lotRepository.find(product.id(), lot).isPresent() ? lot : "", "", -1));
+                        product.id(), lotRepository.find(product.id(), lot).isPresent() ? lot : "", BatchRef.NONE, -1));
     }
 }

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.adoption.SerialAdoptionService;
 import com.jitrace.app.goods.adoption.SerialListOptions;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.movement.MovementRoles;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.table.SaveResult;
@@ -116,7 +117,7 @@ class EpcisSerialAdopter {
         };
     }
 
-    boolean isIssued(String ref) {
+    boolean isIssued(BatchRef ref) {
         return codeLookup
                 .findBatch(ref)
                 .flatMap(batch -> databases.readOnly(batch.brand(), () -> readModelQueries.batch(ref)))

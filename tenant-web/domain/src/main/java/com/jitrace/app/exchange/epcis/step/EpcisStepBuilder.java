@@ -9,6 +9,7 @@ import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.step.MovementTimeLimits;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.text.DateTimeInput;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -83,7 +84,7 @@ final class EpcisStepBuilder {
     }
 
     private void ship(String parent) {
-        Set<String> parties = context.directory().destination(event, first.brand());
+        Set<PartyId> parties = context.directory().destination(event, first.brand());
         Optional<String> unlisted = GtinGlnDirectory.customer(event).filter(gln -> parties.isEmpty());
         if (unlisted.filter(context.outsideCustomers()::contains).isPresent()) {
             plan(AuthorisableAct.SELL, named, "");
@@ -107,13 +108,17 @@ final class EpcisStepBuilder {
         } else if (parent.isEmpty()
                 || context.goods().packed.contains(parent)
                 || isRepeated(
-                        step(AuthorisableAct.SHIP, named, parties.iterator().next()), named)) {
-            plan(AuthorisableAct.SHIP, named, parties.iterator().next());
+                        step(
+                                AuthorisableAct.SHIP,
+                                named,
+                                parties.iterator().next().value()),
+                        named)) {
+            plan(AuthorisableAct.SHIP, named, parties.iterator().next().value());
         } else if (plan(AuthorisableAct.PACK, named, parent)) {
             plan(
                     AuthorisableAct.SHIP,
                     new DocumentPackingTracker.Contents(Set.of(), Set.of(parent)),
-                    parties.iterator().next());
+                    parties.iterator().next().value());
         }
     }
 

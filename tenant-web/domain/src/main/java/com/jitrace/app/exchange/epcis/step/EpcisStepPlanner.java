@@ -6,6 +6,7 @@ import com.jitrace.app.exchange.epcis.format.ValidatedEpcisEvent;
 import com.jitrace.app.exchange.epcis.store.CapturedEntryRepository;
 import com.jitrace.app.exchange.epcis.store.EpcisEventRepository;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -146,7 +147,7 @@ public class EpcisStepPlanner {
     }
 
     /** Whether the serials of these {@linkplain EpcisStepPlan#adoptedBatches batches} are found now. */
-    public boolean areIssued(List<String> batches) {
+    public boolean areIssued(List<BatchRef> batches) {
         return batches.stream().allMatch(epcisSerialAdopter::isIssued);
     }
 

@@ -17,6 +17,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.AccessCheckedCodeResolver;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -291,7 +292,7 @@ public class EpcisStepRecorder {
     public List<EpcisEventStep> movedBy(List<EpcisEventStep> steps, List<String> entries) {
         Map<Code, IssuedItem> items = items(steps);
         return unitOfWork.inTransaction(() -> {
-            Map<String, BitSet> moved = new HashMap<>();
+            Map<BatchRef, BitSet> moved = new HashMap<>();
             epcisGoodsQueries
                     .itemsMovedBy(entries)
                     .forEach(some -> moved.computeIfAbsent(some.ref(), ref -> new BitSet())

@@ -5,6 +5,7 @@ import com.jitrace.app.exchange.epcis.format.EpcisEvent;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.ProductRepository;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.organisation.site.Site;
 import com.jitrace.app.organisation.site.SiteRepository;
@@ -28,8 +29,8 @@ import java.util.stream.Stream;
 /** The GTINs and GLNs that an organisation knows through its brands. A brand's sites count only for its goods, and what other partners say of themselves never does. */
 final class GtinGlnDirectory {
     /** @param ownParty as which the organisation acts for it */
-    private record BrandSites(String brandParty, String ownParty, Map<String, List<Site>> byGln) {
-        Set<String> parties(String gln) {
+    private record BrandSites(PartyId brandParty, PartyId ownParty, Map<String, List<Site>> byGln) {
+        Set<PartyId> parties(String gln) {
             return byGln.getOrDefault(gln, List.of()).stream()
                     .map(site -> site.party().isEmpty() ? brandParty : site.party())
                     .collect(Collectors.toSet());
@@ -113,11 +114,11 @@ final class GtinGlnDirectory {
 
     /** Whether the event tells of a step of another party, as the events in a despatch advice do. */
     boolean isOfAnotherParty(EpcisEvent event, OrganisationId brand) {
-        Set<String> authors = authors(event, brand);
+        Set<PartyId> authors = authors(event, brand);
         return !authors.isEmpty() && !authors.contains(ownParty(brand));
     }
 
-    Set<String> authors(EpcisEvent event, OrganisationId brand) {
+    Set<PartyId> authors(EpcisEvent event, OrganisationId brand) {
         return Stream.of("jitrace:author", "readPoint/id", "bizLocation/id")
                 .map(event::word)
                 .filter(uri -> !uri.isEmpty())
@@ -127,16 +128,16 @@ final class GtinGlnDirectory {
     }
 
     /** The possessing party, else the owning party, else the party at the location; several if their sites share a GLN. */
-    Set<String> destination(EpcisEvent event, OrganisationId brand) {
+    Set<PartyId> destination(EpcisEvent event, OrganisationId brand) {
         return parties(event, "destination", brand);
     }
 
     /** The same among its sources. */
-    Set<String> source(EpcisEvent event, OrganisationId brand) {
+    Set<PartyId> source(EpcisEvent event, OrganisationId brand) {
         return parties(event, "source", brand);
     }
 
-    private Set<String> parties(EpcisEvent event, String list, OrganisationId brand) {
+    private Set<PartyId> parties(EpcisEvent event, String list, OrganisationId brand) {
         return Stream.of("possessing_party", "owning_party", "location")
                 .flatMap(type -> event.typed(list, type).stream())
                 .map(uri -> parties(uri, brand))
@@ -145,13 +146,13 @@ final class GtinGlnDirectory {
                 .orElse(Set.of());
     }
 
-    String ownParty(OrganisationId brand) {
+    PartyId ownParty(OrganisationId brand) {
         return Objects.requireNonNull(brands.get(brand)).ownParty();
     }
 
-    private Set<String> parties(String uri, OrganisationId brand) {
+    private Set<PartyId> parties(String uri, OrganisationId brand) {
         if (uri.startsWith(EpcisEvent.PARTY_URN)) {
-            return Set.of(AsciiColumn.searchValue(uri.substring(EpcisEvent.PARTY_URN.length())));
+            return Set.of(new PartyId(AsciiColumn.searchValue(uri.substring(EpcisEvent.PARTY_URN.length()))));
         }
         return ownSites.containsKey(gln(uri))
                 ? Set.of(ownParty(brand))

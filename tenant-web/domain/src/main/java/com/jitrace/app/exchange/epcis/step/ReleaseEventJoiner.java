@@ -4,6 +4,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.movement.ValidatedSteps;
 import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,7 +47,7 @@ final class ReleaseEventJoiner {
 
     private boolean continuesLast(MovementStep step, List<IssuedItem> released) {
         MovementStep last = steps.getLast();
-        String product = items.iterator().next().productId();
+        ProductId product = items.iterator().next().productId();
         return step.action().equals(last.action())
                 && step.where().equals(last.where())
                 && step.at().equals(last.at())

@@ -1,6 +1,8 @@
 package com.jitrace.app.exchange.route.export;
 
 import com.jitrace.app.exchange.route.IntegrationRouteException;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
@@ -36,7 +38,7 @@ public class RouteTableExportQueries {
     private static final List<String> ACTS =
             List.of("release", "commission", "ship", "receive", "sell", "return", "cancel", "destroy", "correct");
 
-    private record BatchRow(String cursor, String ref, List<Object> cells) {}
+    private record BatchRow(String cursor, BatchRef ref, List<Object> cells) {}
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
@@ -72,7 +74,7 @@ public class RouteTableExportQueries {
         Map<String, String> parties = goodsNameQueries.parties();
         ItemJourneyStep.Id last =
                 new ItemJourneyStep.Id(after.getFirst(), after.getLast().intValue());
-        Collection<String> ownParties = goodsNameQueries.ownParties();
+        Collection<PartyId> ownParties = goodsNameQueries.ownParties();
         List<BatchRow> rows = unitOfWork
                 .inTransaction(() -> entryFeedQueries.movementsAfter(
                         last, ACTS, ownParties, Sql.of("SELECT ref FROM code_batch"), MOVEMENT_ROWS_MAX))
@@ -131,8 +133,8 @@ public class RouteTableExportQueries {
                 .map(hash -> new OutgoingFile.Next(table.as(format), hash, false));
     }
 
-    private static String nameOf(String party, Map<String, String> names) {
-        return names.getOrDefault(party, party);
+    private static String nameOf(PartyId party, Map<String, String> names) {
+        return names.getOrDefault(party.value(), party.value());
     }
 
     private OutgoingSpreadsheet table(String name, String columns, List<BatchRow> rows) {
@@ -154,7 +156,14 @@ public class RouteTableExportQueries {
                 List.of(("gtin product batch " + columns).split(" ")),
                 rows.stream()
                         .map(one -> Stream.<Object>concat(
-                                        batches.getOrDefault(one.ref(), List.of("", "", one.ref())).stream(),
+                                        batches
+                                                .getOrDefault(
+                                                        one.ref().value(),
+                                                        List.of(
+                                                                "",
+                                                                "",
+                                                                one.ref().value()))
+                                                .stream(),
                                         one.cells().stream())
                                 .toList())
                         .toList());

@@ -1,6 +1,7 @@
 package com.jitrace.app.exchange.route.intake;
 
 import com.jitrace.app.exchange.route.IntegrationRoute;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -28,14 +29,14 @@ class DeliveryCustomerFinder {
     }
 
     /** The partner's party for this brand's goods: the one in the route's list, or else the only one that the names mean. */
-    Optional<String> party(IntegrationRoute route, List<String> names, OrganisationId brand) {
+    Optional<PartyId> party(IntegrationRoute route, List<String> names, OrganisationId brand) {
         List<PartnerLookup.Addressee> receivers =
                 partnerLookup.receivers(user.required().organisation(), brand);
         List<String> given = names.stream().filter(name -> !name.isBlank()).toList();
         List<String> listed = given.stream()
                 .flatMap(name -> Stream.of(route.translate("partners", name)).filter(other -> !other.equals(name)))
                 .toList();
-        List<String> meant = (listed.isEmpty() ? given : listed)
+        List<PartyId> meant = (listed.isEmpty() ? given : listed)
                 .stream()
                         .map(name -> called(name, receivers, brand))
                         .filter(found -> found.size() == 1)
@@ -45,13 +46,14 @@ class DeliveryCustomerFinder {
         return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
     }
 
-    private List<String> called(String name, List<PartnerLookup.Addressee> receivers, OrganisationId brand) {
-        String party =
-                name.matches("[0-9]{13}") ? siteFinder.partnerAt(brand, name).orElse(name) : name;
+    private List<PartyId> called(String name, List<PartnerLookup.Addressee> receivers, OrganisationId brand) {
+        String party = name.matches("[0-9]{13}")
+                ? siteFinder.partnerAt(brand, name).map(PartyId::value).orElse(name)
+                : name;
         String folded = SpellingNormaliser.fold(name);
         String number = PartnerDirectory.numberKey(name);
         return receivers.stream()
-                .filter(receiver -> receiver.party().equals(party)
+                .filter(receiver -> receiver.party().value().equals(party)
                         || PartnerDirectory.numberKey(receiver.number()).equals(number)
                         || SpellingNormaliser.fold(receiver.name()).equals(folded))
                 .map(PartnerLookup.Addressee::party)

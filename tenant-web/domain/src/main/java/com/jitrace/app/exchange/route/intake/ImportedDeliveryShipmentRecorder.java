@@ -16,6 +16,7 @@ import com.jitrace.app.goods.movement.step.MovementStep;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.spi.connector.TradeDocument;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -66,14 +67,14 @@ class ImportedDeliveryShipmentRecorder {
                             IntegrationRouteFault.of("routes.too-many-goods", GoodsSelection.Codes.CODES_MAX)));
         }
         GoodsByCodeLookup.FoundLabels goods = goodsByCodeLookup.find(meant);
-        Map<OrganisationId, String> receivers = goods.found().stream()
+        Map<OrganisationId, PartyId> receivers = goods.found().stream()
                 .map(GoodsByCodeLookup.FoundLabel::brand)
                 .distinct()
                 .collect(Collectors.toMap(
                         brand -> brand,
                         brand -> deliveryCustomerFinder
                                 .party(route, delivery.customer(), brand)
-                                .orElse("")));
+                                .orElse(PartyId.NONE)));
         List<IntegrationRouteFault> faults = new ArrayList<>(goods.faults());
         int items = goods.found().stream()
                 .mapToInt(GoodsByCodeLookup.FoundLabel::items)
@@ -81,7 +82,7 @@ class ImportedDeliveryShipmentRecorder {
         if (faults.isEmpty() && contents.pieces() > 0 && contents.pieces() != items) {
             faults.add(IntegrationRouteFault.of("routes.pieces", contents.pieces(), items));
         }
-        if (receivers.containsValue("")) {
+        if (receivers.containsValue(PartyId.NONE)) {
             faults.addFirst(IntegrationRouteFault.of("routes.no-partner")
                     .about(String.join(" / ", new LinkedHashSet<>(delivery.customer()))));
         }
@@ -95,7 +96,7 @@ class ImportedDeliveryShipmentRecorder {
             RouteDocument document,
             TradeDocument.Delivery delivery,
             GoodsByCodeLookup.FoundLabels goods,
-            Map<OrganisationId, String> receivers,
+            Map<OrganisationId, PartyId> receivers,
             List<IntegrationRouteFault> leftOut) {
         Optional<PlaceInput> where =
                 AreaHierarchy.readForChain(route.setting("region")).flatMap(region -> PlaceInput.read(region, ""));

@@ -5,6 +5,7 @@ import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
 import com.jitrace.app.goods.unit.UnitLabelRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -31,7 +32,7 @@ public class LogisticLabelService {
     public record Inside(String unit) implements Cases {}
 
     /** Those with items of one of the brand's own batches. */
-    public record OfBatch(String ref) implements Cases {}
+    public record OfBatch(BatchRef ref) implements Cases {}
 
     private final UnitOfWork unitOfWork;
     private final SelectionResolver resolver;
@@ -95,7 +96,7 @@ public class LogisticLabelService {
                         ? Optional.empty()
                         : Optional.of(new PackingListFile(
                                 sender(),
-                                batch.ref(),
+                                batch.ref().value(),
                                 UnitContentCounter.summed(inner.stream().flatMap(one -> one.contents().stream())),
                                 inner));
         };

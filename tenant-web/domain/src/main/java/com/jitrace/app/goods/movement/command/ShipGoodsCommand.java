@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement.command;
 
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Optional;
  */
 public record ShipGoodsCommand(
         GoodsSelection goods,
-        String toParty,
+        PartyId toParty,
         Optional<PlaceInput> where,
         PartialCase partialCase,
         DespatchAdvice advice)
@@ -25,11 +26,12 @@ public record ShipGoodsCommand(
         PIECES
     }
 
-    public ShipGoodsCommand(GoodsSelection goods, String toParty, Optional<PlaceInput> where) {
+    public ShipGoodsCommand(GoodsSelection goods, PartyId toParty, Optional<PlaceInput> where) {
         this(goods, toParty, where, PartialCase.PIECES);
     }
 
-    public ShipGoodsCommand(GoodsSelection goods, String toParty, Optional<PlaceInput> where, PartialCase partialCase) {
+    public ShipGoodsCommand(
+            GoodsSelection goods, PartyId toParty, Optional<PlaceInput> where, PartialCase partialCase) {
         this(goods, toParty, where, partialCase, DespatchAdvice.NONE);
     }
 

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.movement.StaleRefusalChecker;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnershipService;
 import com.jitrace.app.organisation.partner.PartnershipState;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -43,7 +44,7 @@ class AddresseeRule implements MovementRule {
 
     @Override
     public List<MovementRefusal> refusals(OrganisationId self, Movement movement) {
-        String to = movement.addressee();
+        PartyId to = movement.addressee();
         List<MovementRefusal> refused = List.of(new MovementRefusal("", "partners.may-not-receive"));
         if (partnershipService.states(List.of(to)).apply(to) == PartnershipState.ENDED) {
             return refused;

@@ -10,6 +10,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -66,12 +67,12 @@ class MissingPackRule implements MovementRule {
         return databases
                 .readOnly(
                         share.party().tenant(),
-                        () -> missingPackFinder.among(items.batch(), ItemStateRun.spansOf(items)))
+                        () -> missingPackFinder.among(new BatchRef(items.batch()), ItemStateRun.spansOf(items)))
                 .stream()
                 .map(waiting -> MovementObstacle.of(
                         MovementRefusalReason.PACK_MISSING,
                         ItemRangeOrUnit.items(
-                                items.batch(),
+                                new BatchRef(items.batch()),
                                 waiting.items().first(),
                                 waiting.items().last()),
                         waiting.pack()))

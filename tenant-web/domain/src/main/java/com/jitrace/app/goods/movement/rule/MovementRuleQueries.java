@@ -2,6 +2,7 @@ package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
@@ -28,7 +29,7 @@ class MovementRuleQueries {
     }
 
     /** Whether a shipment stays with its sender or takes each item back to an earlier holder. Judged in the brand's read model, which has every step. */
-    boolean isBack(ItemRangeOrUnit goods, String sender, String addressee) {
+    boolean isBack(ItemRangeOrUnit goods, PartyId sender, PartyId addressee) {
         if (addressee.isEmpty()
                 || addressee.equals(sender)
                 || readModelQueries

@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement.rule;
 import com.jitrace.app.goods.movement.Movement;
 import com.jitrace.app.goods.movement.MovementRule;
 import com.jitrace.app.goods.outcome.MovementRefusal;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.chainstatus.ChainRulesVersion;
@@ -51,7 +52,8 @@ class NewerRulesRule implements MovementRule {
         boolean sold = databases
                 .inTransaction(
                         self,
-                        () -> readModelQueries.state(item.batch(), item.ranges().last()))
+                        () -> readModelQueries.state(
+                                new BatchRef(item.batch()), item.ranges().last()))
                 .status()
                 .equals(ItemState.SOLD);
         return sold ? List.of(new MovementRefusal("", "assembly.repair-too-early")) : List.of();

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.MovementStepQueries;
@@ -50,9 +51,11 @@ class OwnerRule implements MovementRule {
     private Stream<MovementObstacle> ownedAmong(BatchItems some) {
         IndexSpan bounds = new IndexSpan(
                 some.ranges().ranges().getFirst().first(), some.ranges().last());
-        return movementStepQueries.ownedAmong(some.batch(), bounds).stream()
+        return movementStepQueries.ownedAmong(new BatchRef(some.batch()), bounds).stream()
                 .filter(some.ranges()::contains)
                 .map(index -> MovementObstacle.of(
-                        MovementRefusalReason.OWNED, ItemRangeOrUnit.items(some.batch(), index, index), ""));
+                        MovementRefusalReason.OWNED,
+                        ItemRangeOrUnit.items(new BatchRef(some.batch()), index, index),
+                        ""));
     }
 }

@@ -19,6 +19,8 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -51,7 +53,7 @@ final class PackRuleFindings {
     private final MovementDetailsInput input;
     private final PackCaller packCaller;
     private final OnwardMovementCheck onwardMovementCheck;
-    private final Predicate<String> isGuessable;
+    private final Predicate<BatchRef> isGuessable;
     private final Set<MovementRefusal> refusals = new LinkedHashSet<>();
     private final List<MovementRuleResult.Remark> remarks = new ArrayList<>();
     private final Map<OrganisationId, Map<String, String>> values = new HashMap<>();
@@ -63,7 +65,7 @@ final class PackRuleFindings {
             Movement movement,
             PackCaller packCaller,
             OnwardMovementCheck onwardMovementCheck,
-            Predicate<String> isGuessable) {
+            Predicate<BatchRef> isGuessable) {
         this.onwardMovementCheck = onwardMovementCheck;
         this.movement = movement;
         this.input = movement.input();
@@ -102,7 +104,8 @@ final class PackRuleFindings {
     /** A step that the packs do not see could be the one that stops the goods. */
     private boolean lacksEarlierSteps(SimilarItemGroup group) {
         BatchItems items = new BatchItems(
-                group.ref(), IndexRanges.of(group.run().first(), group.run().last()));
+                group.ref().value(),
+                IndexRanges.of(group.run().first(), group.run().last()));
         return input.earlier().of(List.of(items)).stream()
                 .anyMatch(part -> !part.value().isComplete());
     }
@@ -194,7 +197,13 @@ final class PackRuleFindings {
         return switch (PackItemContextFactory.status(state.status())) {
             case ISSUED -> share.own();
             case RELEASED ->
-                share.party().id().equals(state.addressee().isEmpty() ? state.custodian() : state.addressee());
+                share.party()
+                        .id()
+                        .value()
+                        .equals(
+                                state.addressee().isEmpty()
+                                        ? state.custodian().value()
+                                        : state.addressee().value());
             default -> false;
         };
     }
@@ -206,7 +215,7 @@ final class PackRuleFindings {
                 .findFirst();
     }
 
-    private List<PackFinding> ask(PackItemView item, SelectionBrandShare share, String brandParty) {
+    private List<PackFinding> ask(PackItemView item, SelectionBrandShare share, PartyId brandParty) {
         if (!item.pack().isOwn()
                 && movement.act() == AuthorisableAct.RELEASE
                 && movement.procedure() == Movement.Procedure.ASSEMBLY
@@ -231,10 +240,10 @@ final class PackRuleFindings {
                 item.context().now(),
                 movement.where().map(PlaceInput::region).orElse(""),
                 movement.where().map(PlaceInput::city).orElse(""),
-                new ProcessStep.Party(share.party().id(), "", share.own()),
+                new ProcessStep.Party(share.party().id().value(), "", share.own()),
                 Optional.of(movement.addressee())
                         .filter(to -> !to.isEmpty())
-                        .map(to -> new ProcessStep.Party(to, "", to.equals(brandParty))),
+                        .map(to -> new ProcessStep.Party(to.value(), "", to.equals(brandParty))),
                 fields.values(typed));
         item.enabled()
                 .own()

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.expected.ItemValueMap;
 import com.jitrace.app.goods.expected.PendingGoodsState;
 import com.jitrace.app.goods.expected.PendingGoodsStateReader;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.document.CommitmentOpeningRepository;
@@ -65,10 +66,10 @@ class PendingStepReader {
     ItemValueMap<List<ProcessStep>> of(
             OrganisationId self, SelectionBrandShare share, BrandOwnRulePack rules, Instant now) {
         ItemValueMap<List<ProcessStep>> steps = new ItemValueMap<>(List.of());
-        ProcessStep.Party author = new ProcessStep.Party(share.party().id(), "", share.own());
+        ProcessStep.Party author = new ProcessStep.Party(share.party().id().value(), "", share.own());
         databases.readOnly(self, () -> {
             List<GoodsEventStatement> events =
-                    outbox.openOf(author.id(), rules.looksBackAt(AuthorisableAct.SELL.written())).stream()
+                    outbox.openOf(new PartyId(author.id()), rules.looksBackAt(AuthorisableAct.SELL.written())).stream()
                             .filter(GoodsEventStatement.class::isInstance)
                             .map(GoodsEventStatement.class::cast)
                             .toList();

@@ -14,6 +14,8 @@ import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
 import com.jitrace.app.goods.selection.SelectionResolver;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -40,8 +42,8 @@ import java.util.stream.Stream;
 /** Reads the goods of a planned movement as their brand's packs see them. */
 @ApplicationScoped
 class PlannedGoodsReader {
-    record Found(String brandParty, List<SimilarItemGroup> groups) {
-        static final Found NONE = new Found("", List.of());
+    record Found(PartyId brandParty, List<SimilarItemGroup> groups) {
+        static final Found NONE = new Found(PartyId.NONE, List.of());
     }
 
     private final Databases databases;
@@ -68,7 +70,7 @@ class PlannedGoodsReader {
     }
 
     /** Items of one batch, and the lot that this step or an earlier one of its list gives them, or "". */
-    private record BatchAndLot(String ref, String lot) {}
+    private record BatchAndLot(BatchRef ref, String lot) {}
 
     /**
      * @param own the brand's own rules, if they are asked too
@@ -81,7 +83,7 @@ class PlannedGoodsReader {
             Optional<BrandOwnRulePack> own,
             List<EnabledPack> retaining) {
         OrganisationId brand = share.party().tenant();
-        String brandParty = organisationDirectory.brandParty(brand);
+        PartyId brandParty = organisationDirectory.brandParty(brand);
         MovementDetailsInput input = movement.input();
         Map<BatchAndLot, List<BatchItems>> items =
                 input.earlier().of(SelectionBrandShare.itemsOf(resolver.opened(self, share))).stream()
@@ -141,7 +143,9 @@ class PlannedGoodsReader {
             Circumstances.Checkpoint checkpoint,
             Set<String> markets) {
         ItemStateRun run = group.run();
-        return notFinal.of(List.of(new BatchItems(group.ref(), IndexRanges.of(run.first(), run.last())))).stream()
+        return notFinal
+                .of(List.of(new BatchItems(group.ref().value(), IndexRanges.of(run.first(), run.last()))))
+                .stream()
                 .map(part -> new SimilarItemGroup(
                         group.ref(),
                         new ItemStateRun(part.first(), part.last(), run.state()),

@@ -9,6 +9,7 @@ import com.jitrace.app.goods.movement.AcceptedItemSteps;
 import com.jitrace.app.goods.movement.MovementDetailsInput;
 import com.jitrace.app.goods.movement.step.MovementAction;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.document.StepPackValuesDocument;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
@@ -27,13 +28,13 @@ import java.util.stream.Stream;
  *
  * @param author the party that records the list
  */
-record PlannedStepPackContexts(MovementDetailsInput input, String author, String brandParty) {
+record PlannedStepPackContexts(MovementDetailsInput input, PartyId author, PartyId brandParty) {
 
     List<SimilarItemGroup> of(SimilarItemGroup group) {
         ItemStateRun run = group.run();
         return input
                 .earlier()
-                .of(List.of(new BatchItems(group.ref(), IndexRanges.of(run.first(), run.last()))))
+                .of(List.of(new BatchItems(group.ref().value(), IndexRanges.of(run.first(), run.last()))))
                 .stream()
                 .map(part -> {
                     ItemState state = after(run.state(), part.value());
@@ -101,7 +102,7 @@ record PlannedStepPackContexts(MovementDetailsInput input, String author, String
                 pack.stepValues(document));
     }
 
-    private ProcessStep.Party party(String id) {
-        return new ProcessStep.Party(id, "", id.equals(brandParty));
+    private ProcessStep.Party party(PartyId id) {
+        return new ProcessStep.Party(id.value(), "", id.equals(brandParty));
     }
 }

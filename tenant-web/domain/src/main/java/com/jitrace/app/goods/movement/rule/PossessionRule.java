@@ -10,6 +10,8 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.sync.readmodel.ItemRunBuffer;
 import com.jitrace.app.sync.readmodel.ItemRunTable;
@@ -62,7 +64,7 @@ class PossessionRule implements MovementRule {
                 continue;
             }
             ItemSet named = ItemSet.ofItems(share.items());
-            Set<String> guessable =
+            Set<BatchRef> guessable =
                     named.refs().stream().filter(codeLookup::isGuessable).collect(Collectors.toSet());
             ItemSet byNumbers = named.without(movement.input().scanned())
                     .or(ItemSet.of(named.stretches().stream()
@@ -77,7 +79,7 @@ class PossessionRule implements MovementRule {
     }
 
     /** The custodian of a sold item is its seller. */
-    private List<MovementObstacle> ofOthers(String party, ItemSet named, Set<String> guessable) {
+    private List<MovementObstacle> ofOthers(PartyId party, ItemSet named, Set<BatchRef> guessable) {
         ItemRunBuffer certified = itemRunTableRepository.buffer(ItemRunTable.READ_MODEL);
         certified.preload(named.items());
         ItemSet own = ItemSet.of(named.stretches().stream()

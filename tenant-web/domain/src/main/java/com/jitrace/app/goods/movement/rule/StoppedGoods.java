@@ -1,6 +1,8 @@
 package com.jitrace.app.goods.movement.rule;
 
 import com.jitrace.app.goods.outcome.MovementObstacle;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.chain.entry.BatchItems;
 import java.time.LocalDate;
 import java.util.BitSet;
@@ -16,8 +18,8 @@ public interface StoppedGoods {
      *
      * @param saleDay at the place of a sale; an expiry stops nothing else
      */
-    List<MovementObstacle> among(List<BatchItems> items, Set<String> products, Optional<LocalDate> saleDay);
+    List<MovementObstacle> among(List<BatchItems> items, Set<ProductId> products, Optional<LocalDate> saleDay);
 
     /** By batch, the items that are held, lost or stolen, or that contain a held or recalled part. A batch without any is left out. */
-    Map<String, BitSet> apartFromRecalls(List<String> batches);
+    Map<BatchRef, BitSet> apartFromRecalls(List<BatchRef> batches);
 }

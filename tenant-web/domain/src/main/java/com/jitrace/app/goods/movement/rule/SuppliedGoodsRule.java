@@ -8,6 +8,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.MovementRefusalReason;
 import com.jitrace.app.goods.selection.ItemSet;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.IndexSpan;
@@ -50,8 +51,9 @@ class SuppliedGoodsRule implements MovementRule {
         IndexSpan span = new IndexSpan(
                 items.ranges().ranges().getFirst().first(), items.ranges().last());
         return ItemSet.of(
-                        items.batch(),
-                        databases.readOnly(brand, () -> supplyLinkRepository.supplied(items.batch(), span)))
+                        new BatchRef(items.batch()),
+                        databases.readOnly(
+                                brand, () -> supplyLinkRepository.supplied(new BatchRef(items.batch()), span)))
                 .and(ItemSet.ofItems(List.of(items)));
     }
 }

@@ -7,6 +7,7 @@ import com.jitrace.app.goods.outcome.ItemRangeOrUnit;
 import com.jitrace.app.goods.outcome.MovementObstacle;
 import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.selection.SelectionBrandShare;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
@@ -50,13 +51,13 @@ class UnfinishedRule implements MovementRule {
     }
 
     private List<MovementObstacle> among(Movement movement) {
-        Map<String, BitSet> named = new TreeMap<>();
+        Map<BatchRef, BitSet> named = new TreeMap<>();
         for (SelectionBrandShare share :
                 movement.shares().stream().filter(SelectionBrandShare::own).toList()) {
             share.items()
                     .forEach(some -> some.ranges()
                             .ranges()
-                            .forEach(range -> named.computeIfAbsent(some.batch(), ref -> new BitSet())
+                            .forEach(range -> named.computeIfAbsent(new BatchRef(some.batch()), ref -> new BitSet())
                                     .set(range.first(), range.last() + 1)));
         }
         return named.entrySet().stream()

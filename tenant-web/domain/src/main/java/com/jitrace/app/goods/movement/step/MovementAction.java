@@ -4,6 +4,7 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.movement.command.DespatchAdvice;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.unit.UnitNumber;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.chain.entry.AuthorisableAct;
 import java.util.Optional;
 
@@ -71,13 +72,13 @@ public sealed interface MovementAction {
     record Unpack(String unit) implements MovementAction {}
 
     /** @param to the addressee's party */
-    record Ship(String to, DespatchAdvice advice, ShipGoodsCommand.PartialCase partialCase, boolean forPartner)
+    record Ship(PartyId to, DespatchAdvice advice, ShipGoodsCommand.PartialCase partialCase, boolean forPartner)
             implements MovementAction {
-        public Ship(String to, DespatchAdvice advice) {
+        public Ship(PartyId to, DespatchAdvice advice) {
             this(to, advice, false);
         }
 
-        public Ship(String to, DespatchAdvice advice, boolean forPartner) {
+        public Ship(PartyId to, DespatchAdvice advice, boolean forPartner) {
             this(to, advice, ShipGoodsCommand.PartialCase.PIECES, forPartner);
         }
     }
@@ -102,7 +103,7 @@ public sealed interface MovementAction {
      *
      * @param party the sender's own at that manufacturer
      */
-    record Supply(String party, DespatchAdvice advice) implements MovementAction {}
+    record Supply(PartyId party, DespatchAdvice advice) implements MovementAction {}
 
     /** Ends the codes of released items, such as rejects and samples. */
     record Cancel() implements MovementAction {}

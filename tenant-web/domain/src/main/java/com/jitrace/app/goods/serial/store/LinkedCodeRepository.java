@@ -1,6 +1,7 @@
 package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.LabelLink;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.sync.readmodel.PartQueries;
@@ -17,7 +18,7 @@ public class LinkedCodeRepository {
     private static final QueryCache.Query<Boolean> HAS_CODES = new QueryCache.Query<>("linked_batch");
 
     /** The code of an item of one batch, and the item that carries it. */
-    public record LinkedCode(int itemIndex, String toRef, int toIndex) {}
+    public record LinkedCode(int itemIndex, BatchRef toRef, int toIndex) {}
 
     private record LinkCount(LabelLink link, long count) {}
 
@@ -30,7 +31,7 @@ public class LinkedCodeRepository {
         this.cache = cache;
     }
 
-    public void add(String ref, List<LinkedCode> codes) {
+    public void add(BatchRef ref, List<LinkedCode> codes) {
         Sql.insert(
                 session,
                 "INSERT INTO linked_code (ref, item_index, to_ref, to_index)",
@@ -41,7 +42,7 @@ public class LinkedCodeRepository {
         addCount(ref, LabelLink.CODE, codes.size());
     }
 
-    void addCount(String ref, LabelLink link, int count) {
+    void addCount(BatchRef ref, LabelLink link, int count) {
         Sql.of(
                         "INSERT INTO linked_batch (ref, link, count) VALUES (?) ON DUPLICATE KEY UPDATE count = count + ?",
                         List.of(ref, link.name(), count),
@@ -50,7 +51,7 @@ public class LinkedCodeRepository {
     }
 
     /** Cached. */
-    public boolean hasCodes(String ref) {
+    public boolean hasCodes(BatchRef ref) {
         return cache.get(
                 HAS_CODES,
                 List.of(ref),
@@ -76,7 +77,7 @@ public class LinkedCodeRepository {
     }
 
     /** Those of these items of a batch whose codes are on other items, ascending. */
-    public List<LinkedCode> among(String ref, BitSet items) {
+    public List<LinkedCode> among(BatchRef ref, BitSet items) {
         return items.isEmpty() || !hasCodes(ref)
                 ? List.of()
                 : Sql.of(

@@ -2,6 +2,7 @@ package com.jitrace.app.goods.serial.store;
 
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.serial.SerialRow;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.listing.ListRows;
 import com.jitrace.app.organisation.listing.SqlList;
@@ -43,7 +44,7 @@ public class SerialAdoptionRepository {
                 .execute(session);
     }
 
-    public Optional<SerialAdoption> find(String ref) {
+    public Optional<SerialAdoption> find(BatchRef ref) {
         return where(Sql.of("ref = ?", ref)).stream().findFirst();
     }
 
@@ -66,7 +67,7 @@ public class SerialAdoptionRepository {
                 .findFirst();
     }
 
-    public boolean isUploading(String ref) {
+    public boolean isUploading(BatchRef ref) {
         return !where(Sql.of("ref = ? AND state = 'UPLOADING'", ref)).isEmpty();
     }
 
@@ -76,38 +77,38 @@ public class SerialAdoptionRepository {
                 .number(session);
     }
 
-    public void uploaded(String ref, int count) {
+    public void uploaded(BatchRef ref, int count) {
         set(ref, Sql.of("state = 'INDEXING', count = ?", count));
     }
 
-    public int indexedParts(String ref) {
+    public int indexedParts(BatchRef ref) {
         return (int) Sql.of("SELECT indexed_parts FROM serial_adoption WHERE ref = ?", ref)
                 .number(session);
     }
 
-    public void indexed(String ref, int parts) {
+    public void indexed(BatchRef ref, int parts) {
         set(ref, Sql.of("indexed_parts = ?", parts));
     }
 
     /** @param issue the submission of the batch */
-    public void sent(String ref, long issue, byte[] tree) {
+    public void sent(BatchRef ref, long issue, byte[] tree) {
         set(ref, Sql.of("state = 'SENT', outbox_id = ?", issue));
         Sql.of("INSERT INTO serial_tree (ref, upper_nodes) VALUES (?, ?)", ref, tree)
                 .execute(session);
     }
 
-    public byte[] tree(String ref) {
+    public byte[] tree(BatchRef ref) {
         return Sql.of("SELECT upper_nodes FROM serial_tree WHERE ref = ?", ref)
                 .first(session, row -> row.getBytes("upper_nodes"))
                 .orElseThrow();
     }
 
     /** False if there is none. */
-    public boolean giveUp(String ref) {
+    public boolean giveUp(BatchRef ref) {
         return giveUpWhere(Sql.of("ref = ?", ref));
     }
 
-    public void giveUpUnlessSent(String ref) {
+    public void giveUpUnlessSent(BatchRef ref) {
         giveUpWhere(Sql.of("ref = ? AND state <> 'SENT'", ref));
     }
 
@@ -123,7 +124,7 @@ public class SerialAdoptionRepository {
         return !some.isEmpty();
     }
 
-    private void set(String ref, Sql assignments) {
+    private void set(BatchRef ref, Sql assignments) {
         Sql.of("UPDATE serial_adoption SET ? WHERE ref = ?", assignments, ref).execute(session);
     }
 
@@ -143,12 +144,12 @@ public class SerialAdoptionRepository {
         Sql.insert(session, "INSERT INTO serial_block (ref, number, sealed)", rows, "");
     }
 
-    public void deleteBlocks(String ref, int last) {
+    public void deleteBlocks(BatchRef ref, int last) {
         Sql.of("DELETE FROM serial_block WHERE ref = ? AND number <= ?", ref, last)
                 .execute(session);
     }
 
-    public void delete(String ref) {
+    public void delete(BatchRef ref) {
         Sql.of("DELETE FROM serial_tree WHERE ref = ?", ref).execute(session);
         Sql.of("DELETE FROM serial_adoption WHERE ref = ?", ref).execute(session);
     }

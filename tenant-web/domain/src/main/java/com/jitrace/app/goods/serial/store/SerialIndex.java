@@ -5,6 +5,8 @@ import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
 import com.jitrace.app.goods.supplied.SupplyLinkRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -38,7 +40,7 @@ public class SerialIndex {
     private static final QueryCache.Query<Optional<SerialAdoption>> ADOPTION =
             new QueryCache.Query<>("serial_adoption");
 
-    public record AdoptedItem(OrganisationId brand, String ref, int index) {}
+    public record AdoptedItem(OrganisationId brand, BatchRef ref, int index) {}
 
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;
@@ -79,7 +81,7 @@ public class SerialIndex {
     }
 
     /** Empty for a batch without serials; in a session on its brand's database. */
-    public Optional<SerialAdoption> adoption(String ref) {
+    public Optional<SerialAdoption> adoption(BatchRef ref) {
         return cache.get(
                 ADOPTION,
                 List.of(ref),
@@ -121,7 +123,7 @@ public class SerialIndex {
     }
 
     /** For those of these items of a batch whose codes were put on other items, the items that carry them. Call it outside transactions. */
-    public Map<Integer, AdoptedItem> carriers(OrganisationId brand, String ref, BitSet items) {
+    public Map<Integer, AdoptedItem> carriers(OrganisationId brand, BatchRef ref, BitSet items) {
         return databases.readOnly(brand, () -> linkedCodeRepository.among(ref, items)).stream()
                 .collect(Collectors.toMap(
                         LinkedCodeRepository.LinkedCode::itemIndex,
@@ -225,8 +227,8 @@ public class SerialIndex {
     }
 
     /** Whether this organisation has supplied the item, and its maker has voided that. */
-    public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, String ref, int index) {
-        List<String> parties = organisationDirectory.partyIds(self);
+    public boolean isOfVoidedSupply(OrganisationId self, OrganisationId maker, BatchRef ref, int index) {
+        List<PartyId> parties = organisationDirectory.partyIds(self);
         return databases.readOnly(maker, () -> supplyLinkRepository.isVoided(parties, ref, index));
     }
 
@@ -242,7 +244,7 @@ public class SerialIndex {
      */
     public record OtherItems(boolean standIns, boolean carriers) {}
 
-    public OtherItems otherItems(OrganisationId self, OrganisationId brand, String ref) {
+    public OtherItems otherItems(OrganisationId self, OrganisationId brand, BatchRef ref) {
         OtherItems any = databases.readOnly(
                 brand,
                 () -> new OtherItems(

@@ -3,6 +3,8 @@ package com.jitrace.app.goods.serial.store;
 import com.jitrace.app.goods.serial.LabelLink;
 import com.jitrace.app.goods.serial.PrintedSerial;
 import com.jitrace.app.goods.serial.SerialAdoption;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,9 +43,9 @@ public class SerialIndexRepository {
      */
     public record Bound(
             PrintedSerial serial,
-            String ref,
+            BatchRef ref,
             int index,
-            String productId,
+            ProductId productId,
             boolean guessable,
             boolean isSent,
             boolean isLink) {}
@@ -54,13 +56,13 @@ public class SerialIndexRepository {
      * @param hash in hex
      * @param gtin 0 if the text has none
      */
-    public record Link(String hash, long gtin, String ref, int index, LabelLink kind) {}
+    public record Link(String hash, long gtin, BatchRef ref, int index, LabelLink kind) {}
 
-    record LinkedItem(String ref, int itemIndex) {}
+    record LinkedItem(BatchRef ref, int itemIndex) {}
 
     /** @param sealed the block of serials that has the item's */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record ItemWithBlock(String ref, int index, byte[] sealed) {}
+    record ItemWithBlock(BatchRef ref, int index, byte[] sealed) {}
 
     private final Session session;
     private final LinkedCodeRepository linkedCodeRepository;
@@ -100,7 +102,7 @@ public class SerialIndexRepository {
      * @param items by their texts, which all have the same GTIN or none
      */
     public Optional<Duplicate> addLinks(
-            SerialCipher secret, String ref, LabelLink link, Map<PrintedSerial, Integer> items) {
+            SerialCipher secret, BatchRef ref, LabelLink link, Map<PrintedSerial, Integer> items) {
         Function<String, byte[]> hasher = secret.hasher();
         long gtin = scope(items.keySet().iterator().next());
         for (List<SerialIndexEntry> some : portions(items.entrySet().stream()
@@ -117,12 +119,12 @@ public class SerialIndexRepository {
         return Optional.empty();
     }
 
-    private void insert(String verb, long gtin, String ref, String link, List<SerialIndexEntry> some) {
+    private void insert(String verb, long gtin, BatchRef ref, String link, List<SerialIndexEntry> some) {
         Sql.of(
                         verb + " INTO serial_index (hash, gtin, ref, item_index, link) VALUES (?)"
                                 + ",(?)".repeat(some.size() - 1),
                         some.stream()
-                                .map(one -> List.of(one.hash(), gtin, ref, one.item(), link))
+                                .map(one -> List.of(one.hash(), gtin, ref.value(), one.item(), link))
                                 .toArray())
                 .execute(session);
     }
@@ -139,7 +141,7 @@ public class SerialIndexRepository {
                 .map(one -> new Duplicate(one.item(), Optional.empty()));
     }
 
-    public void delete(String ref, List<byte[]> hashes) {
+    public void delete(BatchRef ref, List<byte[]> hashes) {
         portions(hashes)
                 .forEach(some -> Sql.of("DELETE FROM serial_index WHERE hash IN (?) AND ref = ?", some, ref)
                         .execute(session));
@@ -175,9 +177,9 @@ public class SerialIndexRepository {
                                             row.getString("printed_gtin"),
                                             Objects.requireNonNull(
                                                     texts.get(SerialIndexEntry.of(row.getBytes("hash"), 0)))),
-                                    row.getString("ref"),
+                                    new BatchRef(row.getString("ref")),
                                     row.getInt("item_index"),
-                                    row.getString("product_id"),
+                                    new ProductId(row.getString("product_id")),
                                     row.getBoolean("guessable"),
                                     row.getBoolean("sent"),
                                     row.getBoolean("linked"))));
@@ -221,7 +223,7 @@ public class SerialIndexRepository {
                 .first(
                         session,
                         row -> new ItemWithBlock(
-                                row.getString("ref"), row.getInt("item_index"), row.getBytes("sealed")));
+                                new BatchRef(row.getString("ref")), row.getInt("item_index"), row.getBytes("sealed")));
     }
 
     Optional<LinkedItem> findLinked(Function<String, byte[]> hasher, PrintedSerial serial, LabelLink link) {
@@ -252,12 +254,12 @@ public class SerialIndexRepository {
                         row -> new Link(
                                 HexFormat.of().formatHex(row.getBytes("hash")),
                                 row.getLong("gtin"),
-                                row.getString("ref"),
+                                new BatchRef(row.getString("ref")),
                                 row.getInt("item_index"),
                                 LabelLink.valueOf(row.getString("link"))));
     }
 
-    boolean hasSupplyLinks(String ref) {
+    boolean hasSupplyLinks(BatchRef ref) {
         return Sql.of("SELECT EXISTS (SELECT 1 FROM supply_link WHERE ref = ?)", ref)
                         .number(session)
                 == 1;

@@ -1,5 +1,6 @@
 package com.jitrace.app.goods.serial.store;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -23,7 +24,7 @@ class SerialTextRepository {
         return Sql.of("SELECT wrapped_key FROM serial_key").first(session, row -> row.getBytes("wrapped_key"));
     }
 
-    List<Map.Entry<Integer, byte[]>> blocks(String ref, int first, int blocksMax) {
+    List<Map.Entry<Integer, byte[]>> blocks(BatchRef ref, int first, int blocksMax) {
         return Sql.of(
                         "SELECT number, sealed FROM serial_block WHERE ref = ? AND number >= ? ORDER BY number LIMIT ?",
                         ref,

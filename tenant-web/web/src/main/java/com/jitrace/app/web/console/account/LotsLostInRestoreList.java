@@ -94,7 +94,7 @@ public class LotsLostInRestoreList implements TodoSource {
                 .stream()
                 .map(lot -> new Row(
                         lot.getFirst().lotId(),
-                        Optional.ofNullable(products.get(lot.getFirst().ref()))
+                        Optional.ofNullable(products.get(lot.getFirst().ref().value()))
                                 .map(GoodsNameQueries.BatchProduct::name)
                                 .orElse(""),
                         inWords(lot),

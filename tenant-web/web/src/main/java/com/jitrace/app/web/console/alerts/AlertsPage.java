@@ -159,7 +159,7 @@ public class AlertsPage {
 
     public List<FilterOption> partners() {
         return alertQueries.partners().stream()
-                .map(partner -> new FilterOption(partner.party(), partner.name()))
+                .map(partner -> new FilterOption(partner.party().value(), partner.name()))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.attachment.AttachmentAccess;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentTargetBrand;
@@ -47,14 +48,14 @@ public class AttachmentChoices {
     /** The one that the address names, or else the first. */
     private Optional<AttachmentTargetBrand> chosen() {
         return scopes().stream()
-                .filter(scope -> scope.party().id().equals(pageAddress.text("party")))
+                .filter(scope -> scope.party().id().value().equals(pageAddress.text("party")))
                 .findFirst()
                 .or(() -> scopes().stream().findFirst());
     }
 
     /** "" for a supplier without customers. */
-    public String party() {
-        return chosen().map(scope -> scope.party().id()).orElse("");
+    public PartyId party() {
+        return chosen().map(scope -> scope.party().id()).orElse(PartyId.NONE);
     }
 
     String code() {
@@ -83,7 +84,7 @@ public class AttachmentChoices {
 
     public List<SelectItem> makers() {
         return attachmentReader.makers().entrySet().stream()
-                .map(maker -> new SelectItem(maker.getKey(), maker.getValue()))
+                .map(maker -> new SelectItem(maker.getKey().value(), maker.getValue()))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.attachment;
 
 import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentService;
@@ -48,7 +49,7 @@ public class AttachmentsPage {
     }
 
     public DatabasePagedListSource<AttachmentRow> rows() {
-        String party = choices.party();
+        PartyId party = choices.party();
         return query -> attachmentReader.page(party, query);
     }
 

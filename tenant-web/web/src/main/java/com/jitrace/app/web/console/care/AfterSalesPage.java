@@ -3,6 +3,8 @@ package com.jitrace.app.web.console.care;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
 import com.jitrace.app.consumer.service.WarrantyService;
 import com.jitrace.app.consumer.service.WorkshopAppointmentService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -58,17 +60,17 @@ public class AfterSalesPage {
     public @Nullable String offer() {
         return months.strip().matches("[0-9]{1,4}")
                 ? told(
-                        warrantyService.offer(product, Integer.parseInt(months.strip()), terms),
+                        warrantyService.offer(new ProductId(product), Integer.parseInt(months.strip()), terms),
                         "aftersales.warranty-set")
                 : consolePageContext.refuseAt("months", consolePageContext.say(AfterSalesRefusal.MONTHS.textKey()));
     }
 
     public @Nullable String appoint() {
-        return told(workshopAppointmentService.appoint(partner), "aftersales.appointed");
+        return told(workshopAppointmentService.appoint(new PartyId(partner)), "aftersales.appointed");
     }
 
     public @Nullable String dismiss(String party) {
-        return told(workshopAppointmentService.dismiss(party), "aftersales.dismissed");
+        return told(workshopAppointmentService.dismiss(new PartyId(party)), "aftersales.dismissed");
     }
 
     private @Nullable String told(Optional<AfterSalesRefusal> refusal, String done) {

@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.care;
 import com.jitrace.app.consumer.message.BrandNewsService;
 import com.jitrace.app.consumer.message.OwnerNewsletter;
 import com.jitrace.app.consumer.service.AfterSalesRefusal;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.text.Languages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -43,7 +44,10 @@ public class OwnerNewsBean {
 
     public @Nullable String send() {
         Optional<AfterSalesRefusal> refusal = brandNewsService.send(new BrandNewsService.NewsDraft(
-                Optional.of(product).filter(id -> !id.isEmpty()), Languages.ofConsumer(language), title, text));
+                Optional.of(new ProductId(product)).filter(id -> !id.isEmpty()),
+                Languages.ofConsumer(language),
+                title,
+                text));
         return refusal.isPresent()
                 ? consolePageContext.refuse(consolePageContext.say(refusal.get().textKey()))
                 : consolePageContext.go("aftersales", "aftersales.news-queued");

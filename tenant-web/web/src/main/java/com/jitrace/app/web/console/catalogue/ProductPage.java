@@ -12,6 +12,7 @@ import com.jitrace.app.goods.catalogue.ProductPackFields;
 import com.jitrace.app.goods.catalogue.ProductService;
 import com.jitrace.app.goods.catalogue.ProductTexts;
 import com.jitrace.app.goods.catalogue.ProductWebLink;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
@@ -66,7 +67,7 @@ public class ProductPage implements Serializable {
     @Inject
     private ProductDraftService productDraftService;
 
-    private String id = "";
+    private ProductId id = ProductId.NONE;
     private String gtin = "";
     private String sku = "";
     private String unit = "";
@@ -202,7 +203,7 @@ public class ProductPage implements Serializable {
         // also uploads a file that was chosen but not added yet
         boolean complete = pictures.finish() & files.finish();
         Optional<Product> replaced = productService.otherWithGtin(gtin, published ? gtin : drafted);
-        other = replaced.map(Product::id).orElse("");
+        other = replaced.map(Product::id).orElse(ProductId.NONE).value();
         if (replaced.isPresent()) {
             return consolePageContext.refuseAt(
                     "gtin",
@@ -342,11 +343,11 @@ public class ProductPage implements Serializable {
     }
 
     public String getId() {
-        return id;
+        return id.value();
     }
 
     public void setId(@Nullable String id) {
-        this.id = text(id);
+        this.id = new ProductId(text(id));
     }
 
     public String getGtin() {

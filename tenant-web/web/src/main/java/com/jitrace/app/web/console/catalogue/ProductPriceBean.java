@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.Price;
 import com.jitrace.app.goods.catalogue.ProductPriceService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -39,7 +40,7 @@ public class ProductPriceBean {
     @PostConstruct
     void begin() {
         amount = productPriceService
-                .find(pageAddress.text("id"))
+                .find(new ProductId(pageAddress.text("id")))
                 .map(Price::amount)
                 .orElse(null);
         currency = productPriceService
@@ -50,7 +51,7 @@ public class ProductPriceBean {
 
     public String shown() {
         return productPriceService
-                .find(pageAddress.text("id"))
+                .find(new ProductId(pageAddress.text("id")))
                 .map(price -> price.written(consolePageContext.locale()))
                 .orElseGet(() -> consolePageContext.say("price.none"));
     }
@@ -63,7 +64,7 @@ public class ProductPriceBean {
         }
         String id = pageAddress.text("id");
         Optional<FieldFault> fault = productPriceService.set(
-                id, Optional.ofNullable(amount).map(typed -> new Price(typed, known.orElseThrow())));
+                new ProductId(id), Optional.ofNullable(amount).map(typed -> new Price(typed, known.orElseThrow())));
         return fault.isEmpty()
                 ? consolePageContext.go("product?id=" + pageAddress.encoded(id), "price.saved")
                 : consolePageContext.refuseAt(

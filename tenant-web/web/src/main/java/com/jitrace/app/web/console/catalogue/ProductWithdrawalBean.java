@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.catalogue;
 
 import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -25,7 +26,7 @@ public class ProductWithdrawalBean {
     }
 
     public @Nullable String withdraw() {
-        return productService.withdraw(pageAddress.text("id"))
+        return productService.withdraw(new ProductId(pageAddress.text("id")))
                 ? consolePageContext.go("products", "product.withdrawn")
                 : consolePageContext.refuse(consolePageContext.say("order.unknown-product"));
     }

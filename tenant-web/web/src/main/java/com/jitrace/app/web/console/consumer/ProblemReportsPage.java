@@ -7,6 +7,7 @@ import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportStatus;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.insight.FilterOption;
@@ -73,7 +74,7 @@ public class ProblemReportsPage {
         return new ProblemReportFilter(
                 pageAddress.text("state"),
                 pageAddress.text("kind"),
-                pageAddress.text("product"),
+                new ProductId(pageAddress.text("product")),
                 pageAddress.text("q"));
     }
 

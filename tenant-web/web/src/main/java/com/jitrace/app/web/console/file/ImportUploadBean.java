@@ -11,6 +11,7 @@ import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.goods.recording.ImportPlaceOption;
 import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.FileUploadService;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.site.SiteService;
@@ -117,13 +118,15 @@ public class ImportUploadBean {
     }
 
     public @Nullable String checkAttachments(String party, String fileKind) throws IOException {
-        return upload(AttachmentImporter.KIND, AttachmentImporter.options(party, fileKind));
+        return upload(AttachmentImporter.KIND, AttachmentImporter.options(new PartyId(party), fileKind));
     }
 
     /** @param supply the supplier and the part number, written like the key of an order without a number */
     public @Nullable String checkSupplierSheet(String supply) throws IOException {
         PartOrder.Key key = PartOrder.Key.read(supply);
-        return upload(SupplierSheetImporter.KIND, SupplierSheetImporter.options(key.party(), key.product()));
+        return upload(
+                SupplierSheetImporter.KIND,
+                SupplierSheetImporter.options(key.party(), key.product().value()));
     }
 
     public @Nullable String checkVouchers() throws IOException {

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.flow;
 
 import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
+import com.jitrace.app.identifier.ProductId;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ final class ChannelFilterParser {
                 .findFirst()
                 .orElse(ChannelMapFilter.USUAL_DAYS);
         return new ChannelMapFilter(
-                days, parameter.apply("product"), parameter.apply("with"), parameter.apply("place"));
+                days, new ProductId(parameter.apply("product")), parameter.apply("with"), parameter.apply("place"));
     }
 
     static ChannelTableKind table(UnaryOperator<String> parameter) {

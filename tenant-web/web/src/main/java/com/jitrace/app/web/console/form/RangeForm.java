@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.form;
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedBatch;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * from 0.
  */
 public final class RangeForm {
-    private final ToIntFunction<String> count;
+    private final ToIntFunction<BatchRef> count;
     private String batch = "";
     private @Nullable Integer first;
     private @Nullable Integer last;
@@ -28,13 +29,13 @@ public final class RangeForm {
     }
 
     /** @param count codes in a batch; 0 when there is no such batch */
-    RangeForm(ToIntFunction<String> count) {
+    RangeForm(ToIntFunction<BatchRef> count) {
         this.count = count;
     }
 
     /** The range, counted from 0. It is not checked here; the use cases refuse ranges outside the batch. */
     public GoodsSelection.Range selection() {
-        String ref = batch.trim().toUpperCase(Locale.ROOT);
+        BatchRef ref = new BatchRef(batch.trim().toUpperCase(Locale.ROOT));
         return new GoodsSelection.Range(
                 ref, first == null ? 0 : first - 1, last == null ? count.applyAsInt(ref) - 1 : last - 1);
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.adoption.SerialAdoptionPermitService;
 import com.jitrace.app.goods.adoption.SerialAdoptionQueries;
 import com.jitrace.app.goods.adoption.SerialImporter;
 import com.jitrace.app.goods.adoption.SerialListOptions;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
@@ -61,7 +62,7 @@ public class AdoptedSerialsPage {
     /** Whether the batch in the address has adopted serials, so that its items need no labels. */
     public boolean isBatchAdopted() {
         if (batchAdopted == null) {
-            batchAdopted = serialAdoptionQueries.has(pageAddress.text("batch"));
+            batchAdopted = serialAdoptionQueries.has(new BatchRef(pageAddress.text("batch")));
         }
         return batchAdopted;
     }

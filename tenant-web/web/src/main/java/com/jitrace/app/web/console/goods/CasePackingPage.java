@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.packing.CasePackingService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.form.ItemNumberIndexConverter;
 import com.jitrace.app.web.console.form.PlaceForm;
@@ -63,10 +64,10 @@ public class CasePackingPage {
     /** The orders for choosing, with their items that are not released. */
     public List<FilterOption> orders() {
         if (orders == null) {
-            Map<String, ProductListQueries.Unreleased> free = productListQueries.unreleased();
+            Map<BatchRef, ProductListQueries.Unreleased> free = productListQueries.unreleased();
             orders = productListQueries.certifiedOrders().stream()
                     .map(one -> new FilterOption(
-                            one.ref(), one.ref() + " · " + one.product() + " · " + words(free.get(one.ref()))))
+                            one.ref().value(), one.ref() + " · " + one.product() + " · " + words(free.get(one.ref()))))
                     .toList();
         }
         return orders;

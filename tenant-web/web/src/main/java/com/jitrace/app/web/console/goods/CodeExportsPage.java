@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeDownload;
 import com.jitrace.app.goods.code.CodeDownloadService;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.Job;
@@ -50,7 +51,7 @@ public class CodeExportsPage {
             String sha256,
             String until) {}
 
-    public record Download(String batch, String file, String who, String when, int rows, String sha256) {}
+    public record Download(BatchRef batch, String file, String who, String when, int rows, String sha256) {}
 
     /** Whether the user can cancel codes. */
     public boolean isAdmin() {
@@ -92,7 +93,7 @@ public class CodeExportsPage {
     public List<Download> downloads() {
         if (downloads == null) {
             downloads = codeDownloadService.downloads().stream()
-                    .filter(one -> isShown(one.ref()))
+                    .filter(one -> isShown(one.ref().value()))
                     .map(this::download)
                     .toList();
         }

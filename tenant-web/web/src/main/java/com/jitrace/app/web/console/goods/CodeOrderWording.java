@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeBatch;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.job.Job;
@@ -59,13 +60,14 @@ public class CodeOrderWording {
     }
 
     List<Row> of(List<CodeBatch> batches) {
-        List<String> refs = batches.stream().map(CodeBatch::ref).toList();
+        List<BatchRef> refs = batches.stream().map(CodeBatch::ref).toList();
         Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(refs);
-        List<String> certified = productListQueries.certified(refs);
+        List<BatchRef> certified = productListQueries.certified(refs);
         return batches.stream()
                 .map(batch -> row(
                         batch,
-                        Objects.requireNonNull(products.get(batch.ref())).name(),
+                        Objects.requireNonNull(products.get(batch.ref().value()))
+                                .name(),
                         certified.contains(batch.ref())))
                 .toList();
     }
@@ -87,7 +89,7 @@ public class CodeOrderWording {
             advice = job == null || job.reason().isEmpty() ? "" : consolePageContext.say(job.reason(), job.argument());
         }
         return new Row(
-                batch.ref(),
+                batch.ref().value(),
                 name,
                 batch.count(),
                 batch.orderedAt(),

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.goods;
 
 import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -49,12 +51,16 @@ public class CodeOrdersPage {
     }
 
     public @Nullable String order() {
-        CodeOrderService.Order outcome = codeOrderService.order(product, count);
+        CodeOrderService.Order outcome = codeOrderService.order(new ProductId(product), count);
         if (outcome instanceof CodeOrderService.NotOrdered not) {
             return consolePageContext.refuseAt(
                     product.isEmpty() ? "product" : "count", consolePageContext.say(not.code(), not.argument()));
         }
-        return consolePageContext.go("codes", "codes.ordered", count, ((CodeOrderService.Ordered) outcome).ref());
+        return consolePageContext.go(
+                "codes",
+                "codes.ordered",
+                count,
+                ((CodeOrderService.Ordered) outcome).ref().value());
     }
 
     /** Codes that can still be ordered. */
@@ -70,14 +76,15 @@ public class CodeOrdersPage {
     }
 
     public DatabasePagedListSource<CodeOrderWording.Row> rows() {
-        return query ->
-                productListQueries.orders(pageAddress.text("product"), query).load(codeOrderWording::of);
+        return query -> productListQueries
+                .orders(new ProductId(pageAddress.text("product")), query)
+                .load(codeOrderWording::of);
     }
 
     /** The order that the address names, if it is on the chain. */
     public List<CodeOrderWording.Row> opened() {
         if (opened == null) {
-            opened = codeOrderService.find(pageAddress.text("batch")).stream()
+            opened = codeOrderService.find(new BatchRef(pageAddress.text("batch"))).stream()
                     .flatMap(one -> codeOrderWording.of(List.of(one)).stream())
                     .filter(CodeOrderWording.Row::isThere)
                     .toList();
@@ -88,7 +95,7 @@ public class CodeOrdersPage {
     /** How many items of the opened order have this status. */
     public long items(String status) {
         if (items == null) {
-            items = productListQueries.itemsOf(pageAddress.text("batch"));
+            items = productListQueries.itemsOf(new BatchRef(pageAddress.text("batch")));
         }
         return items.getOrDefault(status, 0L);
     }

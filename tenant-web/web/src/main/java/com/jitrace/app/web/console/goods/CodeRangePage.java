@@ -74,7 +74,10 @@ public class CodeRangePage {
     public @Nullable String cancel() {
         GoodsSelection.Range wanted = range.selection();
         if (wanted.ref().isEmpty()
-                || !confirmation.trim().toUpperCase(Locale.ROOT).equals(wanted.ref())) {
+                || !confirmation
+                        .trim()
+                        .toUpperCase(Locale.ROOT)
+                        .equals(wanted.ref().value())) {
             return consolePageContext.refuseAt("confirmation", consolePageContext.say("cancel.not-confirmed"));
         }
         CodeCancellationService.Cancellation end =

@@ -80,7 +80,7 @@ public class DeliveryReportsPage implements Serializable {
                         : line.outermost(),
                 line.reportedAt(),
                 line.kind(),
-                line.partner(),
+                line.partner().value(),
                 line.state(),
                 line.askedBack(),
                 line.recording(),

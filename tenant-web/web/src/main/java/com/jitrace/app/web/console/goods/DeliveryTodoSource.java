@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.goods;
 import com.jitrace.app.goods.delivery.DamagedOrMissingPieces;
 import com.jitrace.app.goods.delivery.DeliveryDiscrepancyDecision;
 import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -52,7 +53,8 @@ class DeliveryTodoSource implements TodoSource {
                 .map(one -> {
                     String[] named = one.getKey().split(" ");
                     return new Todo(
-                            consolePageContext.say(named[0], one.getValue(), displayNameLookup.party(named[1])),
+                            consolePageContext.say(
+                                    named[0], one.getValue(), displayNameLookup.party(new PartyId(named[1]))),
                             LIST,
                             true);
                 })

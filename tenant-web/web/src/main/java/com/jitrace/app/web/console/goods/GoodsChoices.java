@@ -94,7 +94,7 @@ public class GoodsChoices {
     public ChoiceSource addressees() {
         return (typed, countMax) -> ChoiceSource.labels(
                 partnerLookup.search(user.required().organisation(), typed, countMax).stream(),
-                PartnerLookup.Addressee::party,
+                addressee -> addressee.party().value(),
                 PartnerLookup.Addressee::label);
     }
 

@@ -15,6 +15,7 @@ import com.jitrace.app.goods.movement.command.UnpackGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.unit.Sscc;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.form.PlaceForm;
 import com.jitrace.app.web.console.form.RangeForm;
 import com.jitrace.app.web.console.insight.GoodsList;
@@ -137,7 +138,7 @@ public class GoodsMovementPage {
     private MovementCommand shipment(Optional<PlaceInput> where, ShipGoodsCommand.PartialCase partialCase) {
         boolean transfer = isTransfer();
         ShipGoodsCommand shipment = new ShipGoodsCommand(
-                        contents(), to, transfer ? Optional.empty() : where, partialCase)
+                        contents(), new PartyId(to), transfer ? Optional.empty() : where, partialCase)
                 .with(numbers.advice());
         return transfer ? new MovementOnBehalfCommand(shipment) : shipment;
     }

@@ -57,7 +57,7 @@ public class LotsPage {
                 : lotService
                         .page(new ListQuery(pageAddress.text("id"), "", false, 1, 1))
                         .rows()) {
-            product = row.productId();
+            product = row.productId().value();
             lot = row.label();
             attributes = row.attributes();
             made = LotDates.text(row.days().made());

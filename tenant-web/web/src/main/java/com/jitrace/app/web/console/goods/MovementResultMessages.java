@@ -115,7 +115,7 @@ public class MovementResultMessages {
         }
         return consolePageContext.say(
                 goods.count() == 1 ? "goods.named-item" : "goods.named-items",
-                goods.ref(),
+                goods.ref().value(),
                 String.valueOf(goods.first() + 1),
                 String.valueOf(goods.last() + 1));
     }

@@ -76,10 +76,12 @@ public class RecordedGoodsWording {
     }
 
     private String parties(CorrectableRecordService.CorrectableRecord record) {
-        String partner = record.partner().isEmpty() ? "" : partyPlaceAndTimeWording.party(record.partner());
+        String partner = record.partner().isEmpty()
+                ? ""
+                : partyPlaceAndTimeWording.party(record.partner().value());
         return record.to().isEmpty()
                 ? partner
-                : (partner + " → " + partyPlaceAndTimeWording.party(record.to())).strip();
+                : (partner + " → " + partyPlaceAndTimeWording.party(record.to().value())).strip();
     }
 
     private Map<Long, String> goodsOf(List<Long> records) {

@@ -3,6 +3,9 @@ package com.jitrace.app.web.console.insight;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.supply.trace.PartyNameLookup;
 import com.jitrace.app.supply.trace.ProductNameService;
@@ -20,10 +23,10 @@ public class DisplayNameLookup {
     private final ConsolePageContext consolePageContext;
     private final ProductNameService productNameService;
     private final PartyNameLookup partyNameLookup;
-    private final Map<String, String> parties = new HashMap<>();
-    private final Map<String, String> products = new HashMap<>();
+    private final Map<PartyId, String> parties = new HashMap<>();
+    private final Map<ProductId, String> products = new HashMap<>();
 
-    private final Map<String, String> batches = new HashMap<>();
+    private final Map<BatchRef, String> batches = new HashMap<>();
 
     @Inject
     DisplayNameLookup(
@@ -40,22 +43,22 @@ public class DisplayNameLookup {
     }
 
     /** The own name, a brand's public name, a partner's name, or the beginning of the party's id. */
-    public String party(String id) {
+    public String party(PartyId id) {
         return id.isEmpty() ? "" : parties.computeIfAbsent(id, partyNameLookup::of);
     }
 
     /** A product's name; other ids are returned unchanged. */
-    public String product(String id) {
+    public String product(ProductId id) {
         return products.computeIfAbsent(
                 id,
                 asked -> productCatalogue
                         .find(user.required().organisation(), asked)
                         .map(Product::name)
-                        .orElse(asked));
+                        .orElse(asked.value()));
     }
 
     /** The name of a batch's product, of any brand; "" for batches that this organisation may not see. */
-    public String productOf(String ref) {
+    public String productOf(BatchRef ref) {
         return batches.computeIfAbsent(
                 ref, asked -> productNameService.find(asked).orElse(""));
     }

@@ -3,6 +3,8 @@ package com.jitrace.app.web.console.insight;
 import com.ibm.icu.text.Collator;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
@@ -62,7 +64,7 @@ public class GoodsList {
     private GoodsFilter filter(GoodsFilter.Stage stage) {
         return new GoodsFilter(
                 pageAddress.text("q"),
-                pageAddress.text("product"),
+                new ProductId(pageAddress.text("product")),
                 pageAddress.text("with"),
                 pageAddress.text("place"),
                 stage);
@@ -117,11 +119,11 @@ public class GoodsList {
 
     public List<FilterOption> holders() {
         if (holders == null) {
-            List<String> own = goodsNameQueries.ownParties();
+            List<PartyId> own = goodsNameQueries.ownParties();
             holders = Stream.concat(
                             Stream.of(new FilterOption(GoodsFilter.SELF, consolePageContext.say("insight.you"))),
                             goodsNameQueries.parties().entrySet().stream()
-                                    .filter(one -> !own.contains(one.getKey()))
+                                    .filter(one -> !own.contains(new PartyId(one.getKey())))
                                     .map(one -> new FilterOption(one.getKey(), one.getValue())))
                     .toList();
         }

@@ -97,10 +97,10 @@ public class GoodsListWording {
         return rows.stream()
                 .map(row -> new GoodsLine(
                         row,
-                        Optional.ofNullable(products.get(row.group().ref()))
+                        Optional.ofNullable(products.get(row.group().ref().value()))
                                 .map(GoodsNameQueries.BatchProduct::name)
-                                .orElse(row.group().ref()),
-                        Optional.ofNullable(products.get(row.group().ref()))
+                                .orElse(row.group().ref().value()),
+                        Optional.ofNullable(products.get(row.group().ref().value()))
                                 .map(GoodsNameQueries.BatchProduct::unit)
                                 .orElse(""),
                         state(row),

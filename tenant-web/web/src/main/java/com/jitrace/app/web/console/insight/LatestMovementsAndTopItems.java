@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.insight.numbers.PageRefreshQueries;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
@@ -48,7 +49,7 @@ public class LatestMovementsAndTopItems {
 
     public List<GoodsOverviewService.CheckedItem> oftenChecked() {
         if (checked == null) {
-            checked = goodsOverviewService.oftenChecked(pageAddress.text("product"));
+            checked = goodsOverviewService.oftenChecked(new ProductId(pageAddress.text("product")));
             products.putAll(goodsNameQueries.products(
                     checked.stream().map(GoodsOverviewService.CheckedItem::ref).toList()));
         }

@@ -29,7 +29,7 @@ public class PartnerBrandsOverviewPage {
             rights = receivedAuthorisationService.all();
         }
         return rights.stream()
-                .filter(right -> right.authorisation().toParty().equals(party))
+                .filter(right -> right.authorisation().toParty().value().equals(party))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
 import com.jitrace.app.web.console.layout.PageAddress;
@@ -52,16 +53,20 @@ public class PartnerFilter {
                 options.stream().collect(Collectors.toMap(FilterOption::value, one -> one, (first, again) -> first));
         SearchWords words = SearchWords.of(text);
         return Stream.concat(
-                directory.search(text).flatMap(entry -> Stream.ofNullable(byParty.get(entry.party()))),
-                options.stream().filter(one -> directory.find(one.value()).isEmpty() && words.areIn(one.label())));
+                directory
+                        .search(text)
+                        .flatMap(entry ->
+                                Stream.ofNullable(byParty.get(entry.party().value()))),
+                options.stream()
+                        .filter(one -> directory.find(new PartyId(one.value())).isEmpty() && words.areIn(one.label())));
     }
 
     private FilterOption numbered(FilterOption option) {
         return goodsNameQueries
                 .directory()
-                .find(option.value())
-                .map(entry ->
-                        new FilterOption(entry.party(), entry.asAddressee().label()))
+                .find(new PartyId(option.value()))
+                .map(entry -> new FilterOption(
+                        entry.party().value(), entry.asAddressee().label()))
                 .orElse(option);
     }
 }

@@ -2,6 +2,8 @@ package com.jitrace.app.web.console.insight;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.PartnerTerritory;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
@@ -46,12 +48,14 @@ public class PartyPlaceAndTimeWording {
     public String party(String id) {
         return id.isEmpty()
                 ? consolePageContext.organisation()
-                : goodsNameQueries.party(id).orElseGet(() -> consolePageContext.say("insight.other-partner"));
+                : goodsNameQueries
+                        .party(new PartyId(id))
+                        .orElseGet(() -> consolePageContext.say("insight.other-partner"));
     }
 
     /** The names of these batches' products, by the batch. */
     public Map<String, String> products(List<String> batches) {
-        return goodsNameQueries.products(batches).entrySet().stream()
+        return goodsNameQueries.products(batches.stream().map(BatchRef::new).toList()).entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, one -> one.getValue().name()));
     }
@@ -151,6 +155,7 @@ public class PartyPlaceAndTimeWording {
 
     /** Who has the goods, and to whom they are on the way. */
     public String holders(GoodsSumKey goods) {
-        return party(goods.custodian()) + (goods.isOnTheWay() ? " → " + party(goods.addressee()) : "");
+        return party(goods.custodian().value())
+                + (goods.isOnTheWay() ? " → " + party(goods.addressee().value()) : "");
     }
 }

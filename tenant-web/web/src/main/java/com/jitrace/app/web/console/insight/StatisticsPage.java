@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.insight;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.GoodsOverviewService;
@@ -152,7 +153,7 @@ public class StatisticsPage {
         GoodsOverviewService.Cut cut = new GoodsOverviewService.Cut(
                 isByMonths() ? 0 : days(),
                 BookPeriod.MONTHS_OF_A_YEAR,
-                pageAddress.text(pageAddress.page().equals("product") ? "id" : "product"),
+                new ProductId(pageAddress.text(pageAddress.page().equals("product") ? "id" : "product")),
                 pageAddress.text("place"));
         return switch (by) {
             case "total" ->

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.insight;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.sync.readmodel.ItemState;
@@ -37,8 +39,10 @@ public class UnitsList {
     }
 
     private List<UnitLine> lines(List<UnitListQueries.UnitRow> units) {
-        Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(
-                units.stream().flatMap(unit -> unit.items().keySet().stream()).toList());
+        Map<String, GoodsNameQueries.BatchProduct> products = goodsNameQueries.products(units.stream()
+                .flatMap(unit -> unit.items().keySet().stream())
+                .map(BatchRef::new)
+                .toList());
         return units.stream()
                 .map(unit -> new UnitLine(
                         unit,
@@ -56,7 +60,7 @@ public class UnitsList {
                 .toList();
     }
 
-    private String state(String addressee) {
+    private String state(PartyId addressee) {
         return addressee.isEmpty()
                 ? ItemState.RELEASED
                 : goodsNameQueries.ownParties().contains(addressee) ? "incoming" : "way";

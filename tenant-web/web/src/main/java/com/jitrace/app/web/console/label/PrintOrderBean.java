@@ -5,6 +5,8 @@ import com.jitrace.app.goods.label.LabelFormat;
 import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.printing.PrintOrderService;
 import com.jitrace.app.goods.printing.PrintRequest;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.annotation.PostConstruct;
@@ -73,21 +75,22 @@ public class PrintOrderBean {
                         .find(design)
                         .map(chosen -> LabelPreview.of(
                                 chosen,
-                                labelPreviewService.ofBatch(chosen, consolePageContext.parameter("batch"), lot),
+                                labelPreviewService.ofBatch(
+                                        chosen, new BatchRef(consolePageContext.parameter("batch")), lot),
                                 consolePageContext.text()))
                         .orElseGet(() -> LabelPreview.missing(consolePageContext.say("labels.design-unknown"))));
     }
 
     public @Nullable String order() {
         PrintRequest request = new PrintRequest(
-                consolePageContext.parameter("batch"),
+                new BatchRef(consolePageContext.parameter("batch")),
                 FormNumberParser.index(first).orElse(0),
                 FormNumberParser.index(last),
                 design,
                 LabelFormat.valueOf(format),
                 FormNumberParser.of(perFile),
                 lot,
-                printer,
+                new PartyId(printer),
                 note);
         return printOrderRefusalMessages
                 .value(printOrderService.order(request))

@@ -32,8 +32,10 @@ class PrintReportTodoSource implements TodoSource {
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
                                 GoodsNames.before(
-                                        goodsNames.of(who.organisation(), order.ref()),
-                                        consolePageContext.say("print.to-accept", order.ref())),
+                                        goodsNames.of(
+                                                who.organisation(), order.ref().value()),
+                                        consolePageContext.say(
+                                                "print.to-accept", order.ref().value())),
                                 "/console/printing.xhtml?id=" + order.id()))
                         .toList()
                 : List.of();

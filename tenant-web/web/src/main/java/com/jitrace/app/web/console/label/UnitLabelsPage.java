@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.label;
 import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.annotation.PostConstruct;
@@ -37,7 +38,7 @@ public class UnitLabelsPage {
     void load() {
         String code = pageAddress.text("code");
         LogisticLabelService.Cases cases = code.isEmpty()
-                ? new LogisticLabelService.OfBatch(pageAddress.text("batch"))
+                ? new LogisticLabelService.OfBatch(new BatchRef(pageAddress.text("batch")))
                 : new LogisticLabelService.Inside(code);
         shown = code.isEmpty()
                 ? logisticLabelService.list(cases, 0, 1).stream().findFirst()

@@ -43,13 +43,13 @@ public class NfcTagsPage {
     public String name(NfcTagService.TagRange row) {
         return consolePageContext.say(
                 "tags.items",
-                row.items().ref(),
+                row.items().ref().value(),
                 ItemNumberIndexConverter.of(row.items().first(), row.items().last()));
     }
 
     public List<FilterOption> orders() {
         return productListQueries.certifiedOrders().stream()
-                .map(one -> new FilterOption(one.ref(), one.ref() + " · " + one.product()))
+                .map(one -> new FilterOption(one.ref().value(), one.ref() + " · " + one.product()))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.part.CodeAllotmentService;
@@ -21,8 +23,8 @@ public class AllotmentsBean {
 
     private final CurrentUser user;
     private final ConsolePageContext consolePageContext;
-    private String party = "";
-    private String part = "";
+    private PartyId party = PartyId.NONE;
+    private ProductId part = ProductId.NONE;
     private long codes = 1_000;
     private String sources = "";
     private boolean marks;
@@ -49,8 +51,8 @@ public class AllotmentsBean {
                 });
     }
 
-    private boolean isChosen(String supplier, String product) {
-        return consolePageContext.parameter("grant").equals(supplier + product);
+    private boolean isChosen(PartyId supplier, ProductId product) {
+        return consolePageContext.parameter("grant").equals(supplier.value() + product);
     }
 
     public String sourcesOf(CodeAllotmentService.Row row) {
@@ -89,19 +91,19 @@ public class AllotmentsBean {
     }
 
     public String getParty() {
-        return party;
+        return party.value();
     }
 
     public void setParty(@Nullable String party) {
-        this.party = party == null ? "" : party;
+        this.party = new PartyId(party == null ? "" : party);
     }
 
     public String getPart() {
-        return part;
+        return part.value();
     }
 
     public void setPart(@Nullable String part) {
-        this.part = part == null ? "" : part;
+        this.part = new ProductId(part == null ? "" : part);
     }
 
     public long getCodes() {

@@ -130,7 +130,7 @@ public class AssemblePage {
                 ? List.of()
                 : built.lines().stream()
                         .map(line -> new Row(
-                                assemblyService.name(line.designed().part()),
+                                assemblyService.name(line.designed().part().value()),
                                 line.designed().written(),
                                 line.designed().unit().written(line.inside()),
                                 line.designed().unit().written(line.added()),

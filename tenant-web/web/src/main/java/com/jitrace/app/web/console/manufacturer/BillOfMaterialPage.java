@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.assembly.BillOfMaterialService;
 import com.jitrace.app.supply.assembly.BillOfMaterialView;
 import com.jitrace.app.supply.part.TracingMode;
@@ -24,7 +25,7 @@ public class BillOfMaterialPage {
     private final BillOfMaterialService billOfMaterialService;
     private final DisplayNameLookup displayNameLookup;
     private final ConsolePageContext consolePageContext;
-    private String product = "";
+    private ProductId product = ProductId.NONE;
     private final BillOfMaterialLineForm first = new BillOfMaterialLineForm();
     private final List<BillOfMaterialLineForm> further =
             Stream.generate(BillOfMaterialLineForm::new).limit(FURTHER_LINES).toList();
@@ -50,7 +51,7 @@ public class BillOfMaterialPage {
 
     @PostConstruct
     void begin() {
-        product = consolePageContext.parameter("product");
+        product = new ProductId(consolePageContext.parameter("product"));
     }
 
     private Optional<BillOfMaterialView> bill() {
@@ -75,7 +76,7 @@ public class BillOfMaterialPage {
     public List<Row> rows() {
         return bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
                 .map(line -> new Row(
-                        line.part(),
+                        line.part().value(),
                         displayNameLookup.product(line.part()),
                         line.written(),
                         consolePageContext.say("tracing." + line.tracing().name()),
@@ -111,7 +112,7 @@ public class BillOfMaterialPage {
     /** Shows the part on the product's page, or hides it there. */
     public @Nullable String turn(String turned) {
         return save(bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
-                .map(line -> line.part().equals(turned) ? line.shown(!line.shown()) : line)
+                .map(line -> line.part().value().equals(turned) ? line.shown(!line.shown()) : line)
                 .toList());
     }
 
@@ -121,7 +122,7 @@ public class BillOfMaterialPage {
 
     private List<BillOfMaterialView.Line> without(String gone) {
         return new ArrayList<>(bill().map(BillOfMaterialView::lines).orElse(List.of()).stream()
-                .filter(line -> !line.part().equals(gone))
+                .filter(line -> !line.part().value().equals(gone))
                 .toList());
     }
 
@@ -136,7 +137,7 @@ public class BillOfMaterialPage {
                         ((BillOfMaterialService.Saved) saving).bill().version()) + "&product=" + product;
     }
 
-    public String getProduct() {
+    public ProductId getProduct() {
         return product;
     }
 

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.LotRepository;
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.assembly.AssemblyService;
 import com.jitrace.app.supply.assembly.MaterialMeasureUnitService;
 import com.jitrace.app.table.FieldFault;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Named
 @RequestScoped
 public class MaterialsPage {
-    private String product = "";
+    private ProductId product = ProductId.NONE;
     private String lot = "";
     private String amount = "";
     private String expires = "";
@@ -119,11 +120,11 @@ public class MaterialsPage {
     }
 
     public String getProduct() {
-        return product;
+        return product.value();
     }
 
     public void setProduct(@Nullable String product) {
-        this.product = product == null ? "" : product.strip();
+        this.product = product == null ? ProductId.NONE : new ProductId(product.strip());
     }
 
     public String getLot() {

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.PartFileService;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -32,10 +34,10 @@ public class PartFileServlet extends HttpServlet {
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String hash = given(request.getParameter("hash"));
-        String party = given(request.getParameter("party"));
+        PartyId party = new PartyId(given(request.getParameter("party")));
         Optional<PartFileService.Shown> shown = party.isEmpty()
                 ? partFileService.find(hash)
-                : partFileService.findDrawing(party, given(request.getParameter("product")), hash);
+                : partFileService.findDrawing(party, new ProductId(given(request.getParameter("product"))), hash);
         if (shown.isEmpty()) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
             return;

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.manufacturer;
 
 import com.jitrace.app.goods.media.MediaUploadService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.PartFileService;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.specification.Specification;
@@ -53,7 +54,7 @@ public class PartFilesBean {
 
     private Optional<SpecificationService.Row> row() {
         if (row == null) {
-            row = specificationService.find(consolePageContext.parameter("id"));
+            row = specificationService.find(new ProductId(consolePageContext.parameter("id")));
         }
         return row;
     }
@@ -67,8 +68,8 @@ public class PartFilesBean {
     }
 
     /** Product id of the part number. */
-    public String getId() {
-        return row().map(found -> found.product().id()).orElse("");
+    public ProductId getId() {
+        return row().map(found -> found.product().id()).orElse(ProductId.NONE);
     }
 
     private List<SpecificationDocument> attachments() {

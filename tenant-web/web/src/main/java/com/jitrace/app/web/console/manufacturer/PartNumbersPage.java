@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.manufacturer;
 import com.jitrace.app.goods.catalogue.Gtin;
 import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductWithoutGtinService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.SpecificationService;
 import com.jitrace.app.supply.part.TracingMode;
 import com.jitrace.app.supply.specification.Specification;
@@ -31,7 +32,7 @@ public class PartNumbersPage {
     private String newName = "";
     private String newSku = "";
 
-    private String product = "";
+    private ProductId product = ProductId.NONE;
     private String tracing = TracingMode.PIECE.name();
     private String characteristics = "";
     private @Nullable List<SpecificationService.Row> rows;
@@ -51,12 +52,14 @@ public class PartNumbersPage {
     /** Fills the form with the part number in the address. */
     @PostConstruct
     void begin() {
-        specificationService.find(consolePageContext.parameter("id")).ifPresent(row -> {
-            product = row.product().id();
-            tracing = row.number().tracing().name();
-            characteristics =
-                    SpecificationText.write(row.specification().specification().characteristics());
-        });
+        specificationService
+                .find(new ProductId(consolePageContext.parameter("id")))
+                .ifPresent(row -> {
+                    product = row.product().id();
+                    tracing = row.number().tracing().name();
+                    characteristics = SpecificationText.write(
+                            row.specification().specification().characteristics());
+                });
     }
 
     public List<SpecificationService.Row> parts() {
@@ -81,7 +84,8 @@ public class PartNumbersPage {
     public List<SelectItem> traced() {
         return parts().stream()
                 .filter(row -> row.number().tracing() != TracingMode.NONE)
-                .map(row -> new SelectItem(row.product().id(), row.product().name()))
+                .map(row ->
+                        new SelectItem(row.product().id().value(), row.product().name()))
                 .toList();
     }
 
@@ -99,7 +103,8 @@ public class PartNumbersPage {
             return consolePageContext.refuse(consolePageContext.say("part.product-or-name"));
         } else if (product.isEmpty()) {
             switch (productWithoutGtinService.create(newName, newSku)) {
-                case SaveResult.Stored stored -> product = stored.ids().getFirst();
+                case SaveResult.Stored stored ->
+                    product = new ProductId(stored.ids().getFirst());
                 case SaveResult.NotStored not -> {
                     return consolePageContext.refuse(not.faults().getFirst().in(consolePageContext.text()));
                 }
@@ -147,11 +152,11 @@ public class PartNumbersPage {
     }
 
     public String getProduct() {
-        return product;
+        return product.value();
     }
 
     public void setProduct(@Nullable String product) {
-        this.product = product == null ? "" : product;
+        this.product = new ProductId(product == null ? "" : product);
     }
 
     public String getTracing() {

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.console.market;
 
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -29,7 +31,9 @@ public class DeliveryConfirmationBean {
     /** @param row the receiver's party, and optionally a blank and a batch */
     public @Nullable String confirm(String row) {
         String[] parts = (row + " ").split(" ", -1);
-        long items = deliveryConfirmationService.confirm(parts[0], parts[1]).orElse(0L);
+        long items = deliveryConfirmationService
+                .confirm(new PartyId(parts[0]), new BatchRef(parts[1]))
+                .orElse(0L);
         return items == 0
                 ? consolePageContext.refuse(consolePageContext.say("arrival.nothing"))
                 : consolePageContext.go(
@@ -37,11 +41,11 @@ public class DeliveryConfirmationBean {
     }
 
     public @Nullable String silence(String party) {
-        return after(deliveryConfirmationService.setSilent(party, true));
+        return after(deliveryConfirmationService.setSilent(new PartyId(party), true));
     }
 
     public @Nullable String expectReceipts(String party) {
-        return after(deliveryConfirmationService.setSilent(party, false));
+        return after(deliveryConfirmationService.setSilent(new PartyId(party), false));
     }
 
     private @Nullable String after(boolean saved) {

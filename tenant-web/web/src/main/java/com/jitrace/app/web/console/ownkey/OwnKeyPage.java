@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.ownkey;
 
 import com.jitrace.app.governance.ownkey.OwnKeyService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.OwnKeyChainState;
 import jakarta.enterprise.context.RequestScoped;
@@ -33,7 +34,7 @@ public class OwnKeyPage {
         return key;
     }
 
-    public String brand() {
+    public PartyId brand() {
         return ownKeyService.brandParty();
     }
 

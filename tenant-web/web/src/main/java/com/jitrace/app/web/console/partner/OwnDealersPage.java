@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.salesperson.DealerAlert;
 import com.jitrace.app.insight.salesperson.DealerTrade;
 import com.jitrace.app.insight.salesperson.OwnDealerService;
@@ -34,7 +35,7 @@ public class OwnDealersPage {
 
     public DealerTrade trade() {
         if (trade == null) {
-            trade = ownDealerService.trade(days(), pageAddress.text("dealer"));
+            trade = ownDealerService.trade(days(), new PartyId(pageAddress.text("dealer")));
         }
         return trade;
     }
@@ -54,7 +55,7 @@ public class OwnDealersPage {
 
     public List<FilterOption> choices() {
         return ownDealerService.dealers().stream()
-                .map(dealer -> new FilterOption(dealer.party(), dealer.name()))
+                .map(dealer -> new FilterOption(dealer.party().value(), dealer.name()))
                 .toList();
     }
 

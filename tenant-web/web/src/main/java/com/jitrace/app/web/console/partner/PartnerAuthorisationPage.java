@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.service.WorkshopAppointmentService;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.territory.TerritoryInput;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.chain.entry.AuthorisableAct;
 import jakarta.annotation.PostConstruct;
@@ -89,7 +90,7 @@ public class PartnerAuthorisationPage {
             return consolePageContext.refuseAt(known ? "" : "partner", consolePageContext.say("partners.incomplete"));
         }
         authorisationService.authorise(
-                partner,
+                new PartyId(partner),
                 new AuthorisationService.Scope(
                         allowed.stream()
                                 .map(act -> AuthorisableAct.valueOf(act.toUpperCase(Locale.ROOT)))
@@ -99,7 +100,7 @@ public class PartnerAuthorisationPage {
                         begin.get(),
                         begin.get() + Duration.ofDays(days).toMillis()));
         if (preset.equals(AuthorisationPreset.WORKSHOP.name())) {
-            workshopAppointmentService.appoint(partner);
+            workshopAppointmentService.appoint(new PartyId(partner));
         }
         return consolePageContext.go("partners?partner=" + partner, "partners.authorised");
     }

@@ -2,10 +2,10 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.tier.AuthorisationPreset;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.partner.PartnerDirectory;
-import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.insight.ProductList;
@@ -76,7 +76,8 @@ public class PartnerChoices {
 
     public List<Choice> all() {
         return directory().all().stream()
-                .map(entry -> new Choice(entry.party(), entry.asAddressee().label()))
+                .map(entry ->
+                        new Choice(entry.party().value(), entry.asAddressee().label()))
                 .toList();
     }
 
@@ -84,13 +85,16 @@ public class PartnerChoices {
     public ChoiceSource source() {
         return (typed, countMax) -> ChoiceSource.labels(
                 directory().search(typed).limit(countMax),
-                PartnerDirectoryEntry::party,
+                entry -> entry.party().value(),
                 entry -> entry.asAddressee().label());
     }
 
     /** A partner's name, with its number; "" for others. */
     public String label(String party) {
-        return directory().find(party).map(entry -> entry.asAddressee().label()).orElse("");
+        return directory()
+                .find(new PartyId(party))
+                .map(entry -> entry.asAddressee().label())
+                .orElse("");
     }
 
     public List<Choice> presets() {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerDetailsService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.table.FieldFault;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -38,14 +39,15 @@ public class PartnerDetailsBean {
 
     @PostConstruct
     void begin() {
-        service.find(pageAddress.text("partner")).ifPresent(stored -> {
+        service.find(new PartyId(pageAddress.text("partner"))).ifPresent(stored -> {
             name = stored.name();
             details.show(stored.details());
         });
     }
 
     public @Nullable String save() {
-        Optional<List<FieldFault>> faults = service.change(pageAddress.text("partner"), name, details.details());
+        Optional<List<FieldFault>> faults =
+                service.change(new PartyId(pageAddress.text("partner")), name, details.details());
         return faults.isPresent()
                 ? saveResultMessages.tell(pageAddress.again(), "partners.details-saved", faults.get())
                 : consolePageContext.refuse(consolePageContext.say("tiers.unknown"));

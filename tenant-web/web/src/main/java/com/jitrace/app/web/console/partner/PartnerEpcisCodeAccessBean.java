@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerCodeAccessService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import com.jitrace.app.web.console.layout.PageAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -28,11 +29,11 @@ public class PartnerEpcisCodeAccessBean {
     }
 
     public @Nullable String share(String party) {
-        return tell(partnerCodeAccessService.ask(party).isPresent(), "code-access.asked");
+        return tell(partnerCodeAccessService.ask(new PartyId(party)).isPresent(), "code-access.asked");
     }
 
     public @Nullable String stopSharing(String party) {
-        return tell(partnerCodeAccessService.stop(party), "partners.shown");
+        return tell(partnerCodeAccessService.stop(new PartyId(party)), "partners.shown");
     }
 
     private @Nullable String tell(boolean known, String done) {

@@ -3,6 +3,8 @@ package com.jitrace.app.web.console.partner;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.sync.readmodel.CertifiedAuthorisation;
 import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
@@ -41,7 +43,7 @@ public class PartnerList {
      *
      * @param state in-force, later, over or gone
      */
-    public record Row(String id, String party, String to, String sentence, String state) {}
+    public record Row(String id, PartyId party, String to, String sentence, String state) {}
 
     public List<Row> of(String party) {
         return byParty.computeIfAbsent(
@@ -49,17 +51,19 @@ public class PartnerList {
                 first -> party.isEmpty()
                         ? rows(authorisationService.all(), territoryService.all())
                         : rows(
-                                authorisationService.of(party),
+                                authorisationService.of(new PartyId(party)),
                                 Map.of(
-                                        party,
-                                        new PartnerTerritory(
-                                                territoryService.periods(party).orElse(List.of())))));
+                                        new PartyId(party),
+                                        new PartnerTerritory(territoryService
+                                                .periods(new PartyId(party))
+                                                .orElse(List.of())))));
     }
 
-    private List<Row> rows(List<CertifiedAuthorisation> given, Map<String, PartnerTerritory> territories) {
+    private List<Row> rows(List<CertifiedAuthorisation> given, Map<PartyId, PartnerTerritory> territories) {
         Map<String, String> goods = productListQueries.names(given.stream()
                 .flatMap(auth -> auth.products().stream())
                 .distinct()
+                .map(ProductId::new)
                 .toList());
         return given.stream()
                 .sorted(Comparator.comparingLong(CertifiedAuthorisation::from)
@@ -80,7 +84,7 @@ public class PartnerList {
         return new Row(
                 auth.id(),
                 auth.toParty(),
-                partyPlaceAndTimeWording.party(auth.toParty()),
+                partyPlaceAndTimeWording.party(auth.toParty().value()),
                 partyPlaceAndTimeWording.allowed(
                         auth,
                         auth.products().stream()

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerSignUpLinkService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.link.SecretLinkPurpose;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
@@ -23,7 +24,7 @@ public class PartnerSignUpLinkBean {
     }
 
     public @Nullable String renew(String party) {
-        return switch (partnerSignUpLinkService.renew(party)) {
+        return switch (partnerSignUpLinkService.renew(new PartyId(party))) {
             case PartnerSignUpLinkService.Linked linked -> {
                 link = consolePageContext.site() + SecretLinkPurpose.INVITATION.address(linked.token());
                 yield null;

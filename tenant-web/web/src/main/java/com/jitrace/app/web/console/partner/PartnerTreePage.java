@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.tier.PartnerTreeService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDetails;
@@ -102,7 +103,7 @@ public class PartnerTreePage {
 
     /** Whether anybody can read a question to this partner. */
     public boolean hasJoined(String party) {
-        return partnerTreeService.hasJoined(party);
+        return partnerTreeService.hasJoined(new PartyId(party));
     }
 
     public boolean isBrand() {
@@ -112,7 +113,7 @@ public class PartnerTreePage {
     /** The partner in the address, if it is one of the brand's own. */
     public List<PartnerTreeService.TierRow> opened() {
         if (opened == null) {
-            opened = partnerTreeService.branch(pageAddress.text("partner")).stream()
+            opened = partnerTreeService.branch(new PartyId(pageAddress.text("partner"))).stream()
                     .limit(1)
                     .filter(PartnerTreeService.TierRow::ofOwnBrand)
                     .toList();

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.PartnerVisibilityService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -37,7 +38,7 @@ public class PartnerVisibilityBean {
     }
 
     public @Nullable String show() {
-        return partnerVisibilityService.show(viewer, Set.copyOf(others))
+        return partnerVisibilityService.show(new PartyId(viewer), Set.copyOf(others))
                 ? consolePageContext.go("partners", "partners.shown")
                 : consolePageContext.refuse(consolePageContext.say("partners.sees-bad"));
     }

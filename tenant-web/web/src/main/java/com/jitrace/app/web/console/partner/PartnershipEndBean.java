@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.governance.tier.PartnershipEndService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.goods.MovementResultMessages;
 import com.jitrace.app.web.console.input.ChoiceSource;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -50,7 +51,7 @@ public class PartnershipEndBean {
     /** The partner, and those below it. */
     public List<PartnerTreeService.TierRow> concerned() {
         if (concerned == null) {
-            concerned = partnershipEndService.concerned(pageAddress.text("partner"));
+            concerned = partnershipEndService.concerned(new PartyId(pageAddress.text("partner")));
         }
         return concerned;
     }
@@ -66,7 +67,9 @@ public class PartnershipEndBean {
     }
 
     public String ownParty() {
-        return partnershipEndService.ownParty(pageAddress.text("partner"));
+        return partnershipEndService
+                .ownParty(new PartyId(pageAddress.text("partner")))
+                .value();
     }
 
     /** Who can get the stock: the brand, or a partner that is authorised. */
@@ -80,7 +83,8 @@ public class PartnershipEndBean {
             }
             partnershipEndService
                     .receivers(pageAddress.text("partner"), typed, countMax)
-                    .forEach(one -> found.put(one.party(), consolePageContext.say("tiers.to-partner", one.label())));
+                    .forEach(one ->
+                            found.put(one.party().value(), consolePageContext.say("tiers.to-partner", one.label())));
             return found;
         };
     }
@@ -90,7 +94,7 @@ public class PartnershipEndBean {
             return consolePageContext.refuseAt("typed", consolePageContext.say("tiers.not-confirmed"));
         }
         return movementResultMessages.tell(
-                "partners", "end", partnershipEndService.end(pageAddress.text("partner"), to));
+                "partners", "end", partnershipEndService.end(new PartyId(pageAddress.text("partner")), to));
     }
 
     public String getTyped() {

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.partner;
 
 import com.jitrace.app.governance.tier.PartnershipOfferService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.account.TeamService;
 import com.jitrace.app.organisation.partner.PartnershipState;
@@ -57,19 +58,19 @@ public class PartnershipsPage implements TodoSource {
     /** The name of the brand in the address, or "". */
     public String chosen() {
         return all().stream()
-                .filter(one -> one.party().equals(pageAddress.text("partner")))
+                .filter(one -> one.party().value().equals(pageAddress.text("partner")))
                 .map(PartnershipOfferService.Partnership::brand)
                 .findFirst()
                 .orElse("");
     }
 
     public @Nullable String accept(String party) {
-        return tell(partnershipOfferService.accept(party), "partnership.accepted");
+        return tell(partnershipOfferService.accept(new PartyId(party)), "partnership.accepted");
     }
 
     public @Nullable String leave() {
         return chosen().equalsIgnoreCase(typed.strip())
-                ? tell(partnershipOfferService.leave(pageAddress.text("partner")), "partnership.left")
+                ? tell(partnershipOfferService.leave(new PartyId(pageAddress.text("partner"))), "partnership.left")
                 : consolePageContext.refuseAt("typed", consolePageContext.say("partnership.not-confirmed"));
     }
 

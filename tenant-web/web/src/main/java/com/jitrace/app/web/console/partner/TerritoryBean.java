@@ -4,6 +4,7 @@ import com.jitrace.app.geo.AreaListInput;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.console.form.SaveResultMessages;
 import com.jitrace.app.web.console.insight.PartyPlaceAndTimeWording;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -60,7 +61,9 @@ public class TerritoryBean {
 
     public PartnerTerritory territory(String party) {
         return byParty.computeIfAbsent(
-                party, first -> new PartnerTerritory(territories.periods(party).orElse(List.of())));
+                party,
+                first -> new PartnerTerritory(
+                        territories.periods(new PartyId(party)).orElse(List.of())));
     }
 
     private Row row(TerritoryPeriod period) {
@@ -90,7 +93,7 @@ public class TerritoryBean {
         } catch (DateTimeParseException unreadable) {
             return consolePageContext.refuseAt("from", consolePageContext.say("territory.day-bad"));
         }
-        String party = pageAddress.text("partner");
+        PartyId party = new PartyId(pageAddress.text("partner"));
         return switch (territories.move(party, places, begin)) {
             case TerritoryService.Moved moved -> consolePageContext.go("partners?partner=" + party, "territory.moved");
             case TerritoryService.NotMoved not -> saveResultMessages.refuse(not.faults());

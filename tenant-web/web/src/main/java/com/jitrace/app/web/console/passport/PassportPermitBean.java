@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.passport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.passport.author.PassportWritePermit;
 import com.jitrace.app.passport.author.PassportWritePermitService;
 import com.jitrace.app.passport.writing.PassportService;
@@ -90,14 +91,14 @@ public class PassportPermitBean {
         return ticked.stream().map(OfferedChapter::pack).distinct().count() != 1
                 ? consolePageContext.refuse(consolePageContext.say("passports.permit-chapters"))
                 : store(new PassportWritePermit(
-                        party,
+                        new PartyId(party),
                         ticked.getFirst().pack(),
                         ticked.stream().flatMap(one -> one.fields().stream()).toList(),
                         modelsAndLots));
     }
 
     public @Nullable String endPermit(String partner) {
-        return store(new PassportWritePermit(partner, "", List.of(), false));
+        return store(new PassportWritePermit(new PartyId(partner), "", List.of(), false));
     }
 
     private @Nullable String store(PassportWritePermit permit) {

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.passport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.passport.author.PassportAuthor;
 import com.jitrace.app.passport.reading.PassportListService;
@@ -113,6 +114,6 @@ public class PassportsPage {
     }
 
     public String author(PassportListService.PassportRow row) {
-        return displayNameLookup.party(row.writtenBy());
+        return displayNameLookup.party(new PartyId(row.writtenBy()));
     }
 }

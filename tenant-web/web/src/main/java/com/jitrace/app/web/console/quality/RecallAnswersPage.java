@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -55,7 +56,7 @@ public class RecallAnswersPage {
         Matcher said = ANSWER.matcher(row);
         return said.matches()
                         && recallAnswerService.answer(
-                                said.group(1),
+                                new PartyId(said.group(1)),
                                 Long.parseLong(said.group(2)),
                                 RecallProgress.Answer.valueOf(said.group(3)))
                 ? consolePageContext.go("questions", "questions.answered")

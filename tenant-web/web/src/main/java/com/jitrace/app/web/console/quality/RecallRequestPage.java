@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.quality;
 
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.recall.RecallImpact;
 import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.supply.recall.RecallService;
@@ -108,13 +109,15 @@ public class RecallRequestPage {
     }
 
     private boolean isAmbiguous() {
-        return recallService.isAmbiguous(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
+        return recallService.isAmbiguous(
+                lotOrUnit, Optional.of(new ProductId(product)).filter(id -> !id.isEmpty()));
     }
 
     public List<RecallScope> scopes() {
         return lotOrUnit.isBlank()
                 ? scope().stream().toList()
-                : recallService.named(lotOrUnit, Optional.of(product).filter(id -> !id.isEmpty()));
+                : recallService.named(
+                        lotOrUnit, Optional.of(new ProductId(product)).filter(id -> !id.isEmpty()));
     }
 
     private Optional<RecallScope> scope() {
@@ -137,7 +140,7 @@ public class RecallRequestPage {
         if (!lotOrUnit.isBlank()) {
             return lotOrUnit.trim();
         }
-        return batch.isEmpty() ? recallService.gtin(product).orElse("") : batch;
+        return batch.isEmpty() ? recallService.gtin(new ProductId(product)).orElse("") : batch;
     }
 
     /** The effect in words, the most important numbers first; empty before the first step. */
@@ -160,7 +163,7 @@ public class RecallRequestPage {
         lines.addAll(largest(
                 "→ ",
                 known.shipped().entrySet().stream()
-                        .map(leg -> Map.entry(leg.getKey().to(), leg.getValue()))));
+                        .map(leg -> Map.entry(leg.getKey().to().value(), leg.getValue()))));
         lines.add(
                 new FaultImpactWording.Line(consolePageContext.say("recalls.reach.not-released"), known.notReleased()));
         lines.add(new FaultImpactWording.Line(consolePageContext.say("recalls.reach.built-in"), known.builtIn()));

@@ -4,6 +4,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.custody.RecalledGoodsService;
 import com.jitrace.app.goods.custody.RecalledItemFinder;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
@@ -19,7 +20,7 @@ import java.util.Map;
 /** Lists recalls of other brands' goods that this organisation holds, first on the home page. */
 @Dependent
 public class RecalledGoodsTodoSource implements TodoSource {
-    private record Notice(OrganisationId brand, String product, RecalledItemFinder.Words words) {}
+    private record Notice(OrganisationId brand, ProductId product, RecalledItemFinder.Words words) {}
 
     private final RecalledGoodsService recalledGoodsService;
     private final ProductCatalogue productCatalogue;

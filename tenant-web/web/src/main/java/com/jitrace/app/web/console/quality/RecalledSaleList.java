@@ -79,6 +79,6 @@ public class RecalledSaleList {
     }
 
     public String seller(RecalledSale sale) {
-        return partyPlaceAndTimeWording.party(sale.seller());
+        return partyPlaceAndTimeWording.party(sale.seller().value());
     }
 }

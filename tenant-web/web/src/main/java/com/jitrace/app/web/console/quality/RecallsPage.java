@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.quality;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.supply.recall.RecallAnswerService;
 import com.jitrace.app.supply.recall.RecallProgress;
@@ -91,18 +92,20 @@ public class RecallsPage {
     /** Those who have the items now or are sending them back, and those who have answered and given them away since. */
     public List<HolderLine> holders(RecallProgress recall) {
         Map<String, Long> items = new HashMap<>(recall.effect().answeredFor(goodsNameQueries.ownParties()));
-        recall.answers().keySet().forEach(party -> items.putIfAbsent(party, 0L));
+        recall.answers().keySet().forEach(party -> items.putIfAbsent(party.value(), 0L));
         Stream<HolderLine> shipped =
                 recall.effect().expectedByPartners(goodsNameQueries.ownParties()).entrySet().stream()
                         .map(one -> line(one, "SHIPPED"));
         return Stream.concat(
-                        items.entrySet().stream().flatMap(one -> lines(recall, one.getKey(), one.getValue())), shipped)
+                        items.entrySet().stream()
+                                .flatMap(one -> lines(recall, new PartyId(one.getKey()), one.getValue())),
+                        shipped)
                 .sorted(Comparator.comparing(HolderLine::name))
                 .toList();
     }
 
     /** Items that came after the holder's answer have a line of their own. */
-    private Stream<HolderLine> lines(RecallProgress recall, String party, long items) {
+    private Stream<HolderLine> lines(RecallProgress recall, PartyId party, long items) {
         long later = Optional.ofNullable(recall.answers().get(party))
                 .map(reply -> reply.unanswered(items))
                 .orElse(0L);
@@ -110,16 +113,16 @@ public class RecallsPage {
         return later == 0 ? Stream.of(answered) : Stream.of(answered, line(Map.entry(party, later), "NONE"));
     }
 
-    private HolderLine line(Map.Entry<String, Long> items, String answer) {
+    private HolderLine line(Map.Entry<PartyId, Long> items, String answer) {
         return new HolderLine(
                 goodsNameQueries
                         .parties()
-                        .getOrDefault(items.getKey(), consolePageContext.say("insight.other-partner")),
+                        .getOrDefault(items.getKey().value(), consolePageContext.say("insight.other-partner")),
                 items.getValue(),
                 answer);
     }
 
-    private String answer(RecallProgress recall, String party) {
+    private String answer(RecallProgress recall, PartyId party) {
         return goodsNameQueries.ownParties().contains(party)
                 ? "OWN"
                 : Optional.ofNullable(recall.answers().get(party))

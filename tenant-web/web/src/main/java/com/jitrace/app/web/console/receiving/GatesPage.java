@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.receiving;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
@@ -133,7 +134,7 @@ public class GatesPage {
                 name,
                 regions.isEmpty() ? region.trim() : regions.getFirst(),
                 site,
-                Set.of(products),
+                Set.of(products).stream().map(ProductId::new).collect(Collectors.toSet()),
                 plan == SamplingPlan.Plan.NONE ? SamplingPlan.NOTHING : new SamplingPlan(plan, n)));
         return opening instanceof ReceivingGateService.Opened
                 ? consolePageContext.go("gates", done, name)

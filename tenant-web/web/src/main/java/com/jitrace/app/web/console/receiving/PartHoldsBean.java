@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.receiving;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.hold.PartHold;
@@ -75,7 +76,7 @@ public class PartHoldsBean {
                                 .orElse("")
                 : target.first() == target.last()
                         ? sources.name(target.target() + "/" + target.first())
-                        : new ItemNumberRange(target.target(), target.first(), target.last())
+                        : new ItemNumberRange(new BatchRef(target.target()), target.first(), target.last())
                                 .in(consolePageContext.text());
     }
 

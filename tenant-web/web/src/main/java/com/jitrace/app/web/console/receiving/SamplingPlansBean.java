@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.receiving;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.gate.AqlSamplingPlan;
 import com.jitrace.app.supply.gate.LotSamplingPlan;
 import com.jitrace.app.supply.receiving.SamplingPlanService;
@@ -34,7 +35,7 @@ public class SamplingPlansBean {
         this.pageAddress = pageAddress;
     }
 
-    public record Row(String product, String name, String plan) {}
+    public record Row(ProductId product, String name, String plan) {}
 
     @PostConstruct
     void begin() {
@@ -58,7 +59,7 @@ public class SamplingPlansBean {
         return product.isEmpty()
                 ? Optional.empty()
                 : samplingPlanService.all().stream()
-                        .filter(one -> one.product().equals(product))
+                        .filter(one -> one.product().value().equals(product))
                         .findFirst();
     }
 
@@ -98,7 +99,7 @@ public class SamplingPlansBean {
         } catch (IllegalArgumentException misformed) {
             return consolePageContext.refuseAt("size", consolePageContext.say("receiving.plan.numbers"));
         }
-        SamplingPlanService.Outcome outcome = samplingPlanService.set(pageAddress.text("part"), plan);
+        SamplingPlanService.Outcome outcome = samplingPlanService.set(new ProductId(pageAddress.text("part")), plan);
         return outcome == SamplingPlanService.Outcome.SAVED
                 ? consolePageContext.go("gates", "receiving.plan.SAVED")
                 : consolePageContext.refuse(consolePageContext.say("receiving.plan." + outcome));

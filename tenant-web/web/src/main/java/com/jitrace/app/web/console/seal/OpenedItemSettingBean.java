@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.seal;
 
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.console.layout.ConsolePageContext;
@@ -33,7 +34,7 @@ public class OpenedItemSettingBean {
     }
 
     public boolean isWatched() {
-        return openedItemSettingService.isWatched(pageAddress.text("id"));
+        return openedItemSettingService.isWatched(new ProductId(pageAddress.text("id")));
     }
 
     public boolean isChangeable() {
@@ -41,7 +42,7 @@ public class OpenedItemSettingBean {
     }
 
     public @Nullable String set(boolean watched) {
-        return openedItemSettingService.setWatched(pageAddress.text("id"), watched)
+        return openedItemSettingService.setWatched(new ProductId(pageAddress.text("id")), watched)
                 ? consolePageContext.go(
                         "product?id=" + pageAddress.encoded(pageAddress.text("id")), watched ? "seal.on" : "seal.off")
                 : consolePageContext.refuse(consolePageContext.say("order.unknown-product"));

@@ -52,8 +52,8 @@ public class SiteList {
 
     public List<Site> rows() {
         return all().stream()
-                .filter(site ->
-                        pageAddress.text("partner").isEmpty() || site.party().equals(pageAddress.text("partner")))
+                .filter(site -> pageAddress.text("partner").isEmpty()
+                        || site.party().value().equals(pageAddress.text("partner")))
                 .sorted(Comparator.comparing(Site::closed)
                         .thenComparing(site -> !site.party().isEmpty()))
                 .toList();
@@ -81,7 +81,7 @@ public class SiteList {
     /** The partner that runs it, or who listed it; "" for an own site. */
     public String owner(Site site) {
         if (!site.party().isEmpty()) {
-            return partyPlaceAndTimeWording.party(site.party());
+            return partyPlaceAndTimeWording.party(site.party().value());
         }
         return site.editable() ? "" : consolePageContext.say("sites.by-brand");
     }

@@ -54,7 +54,7 @@ public class SitesPage {
             city = site.city();
             gln = site.gln();
             link = site.link();
-            partner = site.party();
+            partner = site.party().value();
         }
     }
 

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.supplier;
 
 import com.jitrace.app.goods.movement.MovementService;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.web.console.goods.DespatchAdviceForm;
 import com.jitrace.app.web.console.goods.GoodsChoices;
@@ -24,7 +25,7 @@ public class ShipPartsBean {
     private final MovementResultMessages movementResultMessages;
     private final ConsolePageContext consolePageContext;
     private final DespatchAdviceForm numbers = new DespatchAdviceForm();
-    private String to = "";
+    private PartyId to = PartyId.NONE;
 
     @Inject
     ShipPartsBean(
@@ -43,7 +44,7 @@ public class ShipPartsBean {
     @PostConstruct
     void begin() {
         List<PartnerLookup.Addressee> first = choices.firstAddressees();
-        to = first.size() == 1 ? first.getFirst().party() : "";
+        to = first.size() == 1 ? first.getFirst().party() : PartyId.NONE;
     }
 
     public @Nullable String ship() {
@@ -63,11 +64,11 @@ public class ShipPartsBean {
     }
 
     public String getTo() {
-        return to;
+        return to.value();
     }
 
     public void setTo(@Nullable String to) {
-        this.to = to == null ? "" : to;
+        this.to = new PartyId(to == null ? "" : to);
     }
 
     public DespatchAdviceForm getNumbers() {

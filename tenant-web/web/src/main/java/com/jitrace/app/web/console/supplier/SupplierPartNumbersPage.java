@@ -1,5 +1,8 @@
 package com.jitrace.app.web.console.supplier;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.part.CaseLabelService;
 import com.jitrace.app.supply.part.PartLabelPrinter;
 import com.jitrace.app.supply.part.PartsBoxLabel;
@@ -30,10 +33,10 @@ public class SupplierPartNumbersPage {
     private final CaseLabelService caseLabelService;
     private final PartLabelPrinter printer;
     private int labelsFrom = 1;
-    private @Nullable Map<String, Long> cases;
+    private @Nullable Map<BatchRef, Long> cases;
     private String offer = "";
     private int count = 100;
-    private String ref = "";
+    private BatchRef ref = BatchRef.NONE;
 
     private @Nullable List<SupplierPartNumberService.Offer> offers;
     private @Nullable List<SupplierPartNumberService.Drawn> drawn;
@@ -83,7 +86,8 @@ public class SupplierPartNumbersPage {
         return drawn().stream()
                 .filter(SupplierPartNumberService.Drawn::there)
                 .map(one -> new SelectItem(
-                        one.ref(), one.ref() + " · " + one.name() + " · " + consolePageContext.number(one.count())))
+                        one.ref().value(),
+                        one.ref() + " · " + one.name() + " · " + consolePageContext.number(one.count())))
                 .toList();
     }
 
@@ -92,12 +96,16 @@ public class SupplierPartNumbersPage {
         if (named.length != 2) {
             return consolePageContext.refuse(consolePageContext.say("part.unknown"));
         }
-        SupplierCodeOrderService.Outcome result = supplierCodeOrderService.draw(named[0], named[1], count);
+        SupplierCodeOrderService.Outcome result =
+                supplierCodeOrderService.draw(new PartyId(named[0]), new ProductId(named[1]), count);
         if (result instanceof SupplierCodeOrderService.NotDrawn not) {
             return consolePageContext.refuse(consolePageContext.say(not.code(), not.argument()));
         }
         return consolePageContext.go(
-                "supplies", "part.drawn-done", ((SupplierCodeOrderService.Drawn) result).ref(), count);
+                "supplies",
+                "part.drawn-done",
+                ((SupplierCodeOrderService.Drawn) result).ref().value(),
+                count);
     }
 
     /** Sends the list of a draw as the answer to this request. */
@@ -152,12 +160,12 @@ public class SupplierPartNumbersPage {
             cases = caseLabelService.cases().stream()
                     .collect(Collectors.groupingBy(PartsBoxLabel::ref, Collectors.counting()));
         }
-        return cases.getOrDefault(batch, 0L);
+        return cases.getOrDefault(new BatchRef(batch), 0L);
     }
 
     public @Nullable String labels(String batch) {
         caseLabelService
-                .labels(batch)
+                .labels(new BatchRef(batch))
                 .ifPresentOrElse(
                         pdf -> send(batch + "-cases.pdf", "application/pdf", pdf),
                         () -> consolePageContext.refuse(consolePageContext.say("part.no-cases")));
@@ -181,10 +189,10 @@ public class SupplierPartNumbersPage {
     }
 
     public String getRef() {
-        return ref;
+        return ref.value();
     }
 
     public void setRef(@Nullable String ref) {
-        this.ref = ref == null ? "" : ref;
+        this.ref = new BatchRef(ref == null ? "" : ref);
     }
 }

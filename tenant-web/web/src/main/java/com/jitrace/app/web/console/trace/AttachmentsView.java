@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.attachment.AttachmentReader;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.text.IndexSpan;
@@ -30,6 +31,6 @@ public class AttachmentsView {
 
     private List<AttachmentRow> read(String item) {
         ItemReference name = ItemReference.parse(item);
-        return attachmentReader.ofItems(name.batch(), new IndexSpan(name.index(), name.index()));
+        return attachmentReader.ofItems(new BatchRef(name.batch()), new IndexSpan(name.index(), name.index()));
     }
 }

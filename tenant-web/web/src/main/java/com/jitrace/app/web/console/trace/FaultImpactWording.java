@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.trace.FaultImpactSummary;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.web.console.insight.DisplayNameLookup;
@@ -43,16 +44,18 @@ public class FaultImpactWording {
                 items)));
         lines.add(new Line(consolePageContext.say("trace.reach.on-the-way"), known.onTheWay()));
         new TreeMap<>(known.held())
-                .forEach((party, items) -> lines.add(
-                        new Line(consolePageContext.say("trace.reach.held", displayNameLookup.party(party)), items)));
+                .forEach((party, items) -> lines.add(new Line(
+                        consolePageContext.say("trace.reach.held", displayNameLookup.party(new PartyId(party))),
+                        items)));
         lines.add(new Line(consolePageContext.say("trace.sealed"), known.sealed()));
         new TreeMap<>(known.stock())
                 .forEach((party, pieces) -> lines.add(new Line(
                         known.unit() == MaterialMeasureUnit.PIECE
-                                ? consolePageContext.say("trace.reach.stock", displayNameLookup.party(party))
+                                ? consolePageContext.say(
+                                        "trace.reach.stock", displayNameLookup.party(new PartyId(party)))
                                 : consolePageContext.say(
                                         "material.in-stock-of",
-                                        displayNameLookup.party(party),
+                                        displayNameLookup.party(new PartyId(party)),
                                         consolePageContext.say("material.unit." + known.unit())),
                         known.unit().whole(pieces))));
         return lines;

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.assembly.FinalInspectionService;
@@ -51,7 +52,7 @@ public class GateDecisionsView {
         if (!isReader()) {
             return List.of();
         }
-        String ref = item.items().ref();
+        BatchRef ref = item.items().ref();
         int index = item.items().first();
         List<Line> lines = new ArrayList<>();
         decidedScanQueries.about(ref, index).forEach(scan -> lines.add(line(scan)));

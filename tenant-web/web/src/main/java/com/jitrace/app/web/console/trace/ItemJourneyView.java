@@ -3,6 +3,7 @@ package com.jitrace.app.web.console.trace;
 import com.jitrace.app.extension.LabelledValue;
 import com.jitrace.app.extension.PackStepService;
 import com.jitrace.app.geo.ImplausibleTravel;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.trace.JourneyStepObservationService;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -76,7 +77,7 @@ public class ItemJourneyView {
                 && index > 0
                 && (way.get(index - 1).act().equals("commission")
                         || !step.prior().addressee().isEmpty());
-        return (registers || announces ? sources.find(step.ref(), step.first()) : Optional.<PartSource>empty())
+        return (registers || announces ? sources.find(step.ref().value(), step.first()) : Optional.<PartSource>empty())
                 .filter(part -> part.entered().isPresent()
                         || (registers && !part.maker().equals(part.supplier())))
                 .map(part ->
@@ -86,7 +87,7 @@ public class ItemJourneyView {
     /** The chain has parts that stay at a gate as a shipment to oneself, and a refusal as a receipt and a shipment back. */
     private String movement(List<ItemJourneyStep> way, int index) {
         ItemJourneyStep step = way.get(index);
-        String partner = new MovementOnBehalfDetector(way).partner(index);
+        PartyId partner = new MovementOnBehalfDetector(way).partner(index);
         if (!partner.isEmpty() && !step.act().equals("pack") && step.sender().equals(step.author())) {
             return consolePageContext.say("way.for-partner." + step.act(), displayNameLookup.party(partner));
         }

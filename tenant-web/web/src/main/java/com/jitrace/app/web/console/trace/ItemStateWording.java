@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.Trace;
 import com.jitrace.app.supply.trace.TraceAffectedItemCountService;
@@ -64,13 +65,13 @@ class ItemStateWording {
     }
 
     /** Items with the same state and party. */
-    private record Group(String how, String party) {}
+    private record Group(String how, PartyId party) {}
 
     /** First the sold items, then those with a holder, then the rest; each part with its number. */
     static String sentence(
             List<ItemStateCounts.Standing> all,
             Saying saying,
-            Function<String, String> party,
+            Function<PartyId, String> party,
             Function<String, String> region) {
         List<String> parts = new ArrayList<>();
         List<ItemStateCounts.Standing> sold =
@@ -95,7 +96,7 @@ class ItemStateWording {
 
     private static Group group(ItemStateCounts.Standing one) {
         if (!one.status().equals(ItemState.RELEASED)) {
-            return new Group(one.status().isEmpty() ? "untold" : one.status(), "");
+            return new Group(one.status().isEmpty() ? "untold" : one.status(), PartyId.NONE);
         }
         return one.addressee().isEmpty() ? new Group("held", one.custodian()) : new Group("under-way", one.addressee());
     }

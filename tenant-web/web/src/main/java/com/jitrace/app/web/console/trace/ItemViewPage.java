@@ -5,6 +5,8 @@ import com.jitrace.app.goods.code.ScannedLabelText;
 import com.jitrace.app.goods.custody.GoodsInCustodyService;
 import com.jitrace.app.goods.custody.VisibleItem;
 import com.jitrace.app.goods.custody.VisibleItemService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.supply.trace.ItemStateCounts;
 import com.jitrace.app.supply.trace.TraceService;
@@ -84,7 +86,7 @@ public class ItemViewPage {
         if (item == null) {
             Matcher name = NAME.matcher(code);
             item = name.matches()
-                    ? visibleItemService.find(name.group(1), Integer.parseInt(name.group(2)))
+                    ? visibleItemService.find(new BatchRef(name.group(1)), Integer.parseInt(name.group(2)))
                     : visibleItemService.find(code);
         }
         return item;
@@ -269,8 +271,8 @@ public class ItemViewPage {
                 .toList();
     }
 
-    private String who(String party) {
-        return party.isEmpty() ? "" : partyPlaceAndTimeWording.party(party);
+    private String who(PartyId party) {
+        return party.isEmpty() ? "" : partyPlaceAndTimeWording.party(party.value());
     }
 
     public String getCode() {

@@ -8,6 +8,8 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.code.Code;
 import com.jitrace.app.goods.delivery.DiscrepancySettlementService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.StoppedCountService;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
@@ -52,7 +54,7 @@ public class ItemWarningsView {
         this.consolePageContext = consolePageContext;
     }
 
-    List<Said> of(Optional<Code> code, String ref, int index, boolean recalled) {
+    List<Said> of(Optional<Code> code, BatchRef ref, int index, boolean recalled) {
         List<Said> all = new ArrayList<>();
         if (recalled) {
             code.ifPresent(known -> all.add(recall(known)));
@@ -84,7 +86,9 @@ public class ItemWarningsView {
         boolean reads = user.required().has(Role.BRAND_ADMIN) || user.required().has(Role.BRAND_USER);
         return !reads
                 ? List.of()
-                : problemReportHandlingService.all(new ProblemReportFilter("", "", "", code.value()), 0).stream()
+                : problemReportHandlingService
+                        .all(new ProblemReportFilter("", "", ProductId.NONE, code.value()), 0)
+                        .stream()
                         .filter(report -> report.status() != ProblemReportStatus.CLOSED
                                 && report.subject().serial().equals(code.value()))
                         .map(report -> new Said(

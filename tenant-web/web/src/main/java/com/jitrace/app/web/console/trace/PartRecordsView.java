@@ -1,5 +1,6 @@
 package com.jitrace.app.web.console.trace;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.attachment.AttachmentReader;
@@ -82,7 +83,7 @@ public class PartRecordsView {
         }
     }
 
-    List<Row> of(String ref, int index, Optional<PartSource> source) {
+    List<Row> of(BatchRef ref, int index, Optional<PartSource> source) {
         return READERS.stream().anyMatch(user.required()::has)
                 ? partRecordViewService.of(ref, index).stream()
                         .map(row -> row(row, source))

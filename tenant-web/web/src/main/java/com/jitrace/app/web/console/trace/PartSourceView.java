@@ -1,6 +1,7 @@
 package com.jitrace.app.web.console.trace;
 
 import com.jitrace.app.goods.selection.ItemSet;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
 import com.jitrace.app.text.IndexSpan;
@@ -35,14 +36,15 @@ public class PartSourceView {
     public Optional<PartSource> find(String ref, int index) {
         return byItem.computeIfAbsent(
                 ref + "/" + index,
-                first -> reader.read(ref, new IndexSpan(index, index)).stream().findFirst());
+                first -> reader.read(new BatchRef(ref), new IndexSpan(index, index)).stream()
+                        .findFirst());
     }
 
     /** The label of one supplied part; else the numbers of the items. They are named like 7F3KQ/12 or 7F3KQ/12-19. */
     public String name(String items) {
         return ItemNumberRange.read(items)
                 .filter(ItemNumberRange::isOne)
-                .flatMap(one -> find(one.ref(), one.first()))
+                .flatMap(one -> find(one.ref().value(), one.first()))
                 .map(PartSource::label)
                 .orElseGet(() -> consolePageContext.items(items));
     }

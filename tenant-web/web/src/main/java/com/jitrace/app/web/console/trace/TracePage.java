@@ -158,7 +158,8 @@ public class TracePage {
             recorded = start().map(item -> partRecordsView.of(
                             item.items().ref(),
                             item.items().first(),
-                            sources.find(item.items().ref(), item.items().first())))
+                            sources.find(
+                                    item.items().ref().value(), item.items().first())))
                     .orElse(List.of());
         }
         return recorded;
@@ -316,7 +317,7 @@ public class TracePage {
     }
 
     private String source(TraceNode.Items items) {
-        return sources.find(items.items().ref(), items.items().first())
+        return sources.find(items.items().ref().value(), items.items().first())
                 .map(part -> items.count() > 1 ? part.in(consolePageContext.text()) : sources.describe(part))
                 .orElseGet(() -> items.maker().isEmpty()
                         ? ""
@@ -331,7 +332,7 @@ public class TracePage {
         if (node.content() instanceof TraceNode.Items items) {
             // the others of a short stop follow with links of their own
             Optional<PartSource> first = sources.find(
-                            items.items().ref(), items.items().first())
+                            items.items().ref().value(), items.items().first())
                     .filter(any -> items.count() == 1 || !further(node).isEmpty());
             return first.map(PartSource::label)
                             .orElseGet(

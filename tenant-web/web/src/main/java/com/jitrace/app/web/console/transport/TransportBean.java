@@ -6,6 +6,7 @@ import com.jitrace.app.goods.transport.ForwarderDetails;
 import com.jitrace.app.goods.transport.ShipmentWithoutTransport;
 import com.jitrace.app.goods.transport.Transport;
 import com.jitrace.app.goods.transport.TransportService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.partner.PartnerLookup;
 import com.jitrace.app.table.SaveResult;
 import com.jitrace.app.text.SpellingNormaliser;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public class TransportBean {
     private static final int SHIPMENTS_OFFERED_MAX = 100;
 
-    private String forwarder = "";
+    private PartyId forwarder = PartyId.NONE;
     private String name = "";
     private String number = "";
     private boolean byAir;
@@ -139,11 +140,11 @@ public class TransportBean {
     }
 
     public String getForwarder() {
-        return forwarder;
+        return forwarder.value();
     }
 
     public void setForwarder(@Nullable String forwarder) {
-        this.forwarder = forwarder == null ? "" : forwarder.strip();
+        this.forwarder = forwarder == null ? PartyId.NONE : new PartyId(forwarder.strip());
     }
 
     public String getName() {

@@ -72,11 +72,11 @@ public record AlertResponse(
                 finding.reasons().stream()
                         .map(reason -> new AlertReason(reason.id(), reason.argument(), words.reason(reason)))
                         .toList(),
-                alert.partner(),
+                alert.partner().value(),
                 alert.partnerName(),
-                goods.productId(),
+                goods.productId().value(),
                 goods.lot(),
-                goods.ref(),
+                goods.ref().value(),
                 goods.isOneItem() ? Optional.of(goods.index()) : Optional.empty(),
                 finding.extent().items(),
                 finding.extent().times(),

@@ -127,7 +127,7 @@ public class ThresholdsResource {
                 run.suggestedPoints(),
                 run.highest().stream()
                         .map(peak -> new ScoredCode(
-                                peak.ref(),
+                                peak.ref().value(),
                                 peak.index(),
                                 peak.checks(),
                                 peak.wholePoints(),

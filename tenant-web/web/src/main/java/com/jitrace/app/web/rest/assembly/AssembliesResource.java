@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -77,7 +78,7 @@ public class AssembliesResource {
         static ComparedBillLine of(AsBuiltComparison.Line line) {
             BillOfMaterialView.Line designed = line.designed();
             return new ComparedBillLine(
-                    designed.part(),
+                    designed.part().value(),
                     designed.unit().whole(designed.quantity()),
                     designed.tracing(),
                     designed.shown(),
@@ -111,7 +112,7 @@ public class AssembliesResource {
             List<BillLine> lines) {
         static BillAnswer of(BillOfMaterialView bill) {
             return new BillAnswer(
-                    bill.product(),
+                    bill.product().value(),
                     bill.version(),
                     bill.lines().stream().map(BillLine::of).toList());
         }
@@ -132,7 +133,7 @@ public class AssembliesResource {
         static BillLine of(BillOfMaterialView.Line line) {
             MaterialMeasureUnit unit = line.unit();
             return new BillLine(
-                    line.part(),
+                    line.part().value(),
                     unit.whole(line.quantity()),
                     line.tracing(),
                     line.shown(),
@@ -215,7 +216,7 @@ public class AssembliesResource {
                                 flow,
                                 request.where())
                         : assemblyService.count(
-                                RequestValidation.text(request.product(), "product"),
+                                new ProductId(RequestValidation.text(request.product(), "product")),
                                 RequestValidation.text(request.label(), "label"),
                                 flow,
                                 request.where()));
@@ -230,7 +231,7 @@ public class AssembliesResource {
                 .map(one -> new PieceBalance(
                         one.lot(),
                         one.label(),
-                        one.productId(),
+                        one.productId().value(),
                         one.unit().whole(one.quantity()),
                         one.unit().amount(one.quantity()),
                         one.days().expires().map(LocalDate::toString)))
@@ -242,7 +243,10 @@ public class AssembliesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getBillOfMaterial", summary = "Get a product's newest bill of material")
     public BillAnswer bill(@PathParam("product") String product) {
-        return billOfMaterialService.find(product).map(BillAnswer::of).orElseThrow(RequestValidation::notFound);
+        return billOfMaterialService
+                .find(new ProductId(product))
+                .map(BillAnswer::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -252,7 +256,8 @@ public class AssembliesResource {
     @Operation(operationId = "saveBillOfMaterial", summary = "Save a new version of a bill of material")
     @APIResponseSchema(value = BillAnswer.class, responseCode = "201")
     public Response design(@PathParam("product") String product, BillOfMaterialRequest request) {
-        return switch (billOfMaterialService.save(product, request.billLines(billOfMaterialService::unit))) {
+        return switch (billOfMaterialService.save(
+                new ProductId(product), request.billLines(billOfMaterialService::unit))) {
             case BillOfMaterialService.Saved saved ->
                 Response.status(Response.Status.CREATED)
                         .entity(BillAnswer.of(saved.bill()))

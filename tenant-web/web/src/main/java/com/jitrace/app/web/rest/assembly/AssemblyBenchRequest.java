@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.recording.AssemblyRecorder;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.web.rest.PlaceFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
@@ -84,7 +85,7 @@ public sealed interface AssemblyBenchRequest extends PlaceFields, RequestWithAlt
                     return new AssemblyRecorder.Flow(
                             way,
                             amount.isPresent() ? 0 : RequestValidation.whole(quantity, "quantity"),
-                            to,
+                            to.map(PartyId::new),
                             amount.orElse(""),
                             expires.orElse(""));
                 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.assembly;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.part.PartRecordOrigin;
 import com.jitrace.app.supply.source.PartSource;
 import com.jitrace.app.supply.source.PartSourceReader;
@@ -85,8 +86,12 @@ public record AssemblyTraceNode(
     public record TraceState(String status, String custodian, String addressee, String place, long count) {
         static List<TraceState> of(ItemStateCounts standings) {
             return standings.all().stream()
-                    .map(one ->
-                            new TraceState(one.status(), one.custodian(), one.addressee(), one.place(), one.items()))
+                    .map(one -> new TraceState(
+                            one.status(),
+                            one.custodian().value(),
+                            one.addressee().value(),
+                            one.place(),
+                            one.items()))
                     .toList();
         }
     }
@@ -105,7 +110,7 @@ public record AssemblyTraceNode(
             return Optional.of(new TraceEntry(
                     deed.leaf(),
                     deed.time(),
-                    visible.map(InstalledPartRange.Deed::author),
+                    visible.map(InstalledPartRange.Deed::author).map(PartyId::value),
                     visible.map(InstalledPartRange.Deed::region)));
         }
     }
@@ -128,11 +133,11 @@ public record AssemblyTraceNode(
                 items.map(TraceNode.Items::product).or(() -> pieces.map(TraceNode.Pieces::product)),
                 items.map(TraceNode.Items::lot).or(() -> pieces.map(TraceNode.Pieces::lot)),
                 standings.map(all -> all.common(ItemStateCounts.Standing::status)),
-                standings.map(all -> all.common(ItemStateCounts.Standing::custodian)),
-                standings.map(all -> all.common(ItemStateCounts.Standing::addressee)),
+                standings.map(all -> all.common(standing -> standing.custodian().value())),
+                standings.map(all -> all.common(standing -> standing.addressee().value())),
                 standings.map(all -> all.common(ItemStateCounts.Standing::place)),
                 standings.map(TraceState::of),
-                items.map(TraceNode.Items::maker),
+                items.map(TraceNode.Items::maker).map(PartyId::value),
                 items.map(TraceNode.Items::records),
                 TraceEntry.of(node.in(), sealed),
                 TraceEntry.of(node.out(), sealed),

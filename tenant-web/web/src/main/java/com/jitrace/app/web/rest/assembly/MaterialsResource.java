@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.assembly;
 
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -38,7 +39,7 @@ public class MaterialsResource {
     @Operation(operationId = "listMaterials", summary = "List materials and their units")
     public List<UnitOfMaterial> all() {
         return materialMeasureUnitService.all().stream()
-                .map(one -> new UnitOfMaterial(one.product(), one.unit()))
+                .map(one -> new UnitOfMaterial(one.product().value(), one.unit()))
                 .toList();
     }
 
@@ -51,7 +52,7 @@ public class MaterialsResource {
             description = "Before it has a lot or is on a bill.")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response set(UnitOfMaterial request) {
-        List<FieldFault> faults = materialMeasureUnitService.setUnit(request.product(), request.unit());
+        List<FieldFault> faults = materialMeasureUnitService.setUnit(new ProductId(request.product()), request.unit());
         return faults.isEmpty() ? Response.noContent().build() : ListChangeResponse.refused(faults);
     }
 }

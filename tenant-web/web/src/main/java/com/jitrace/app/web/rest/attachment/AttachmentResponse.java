@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.attachment.AttachmentRow;
 import com.jitrace.app.supply.attachment.AttachmentSubject;
 import com.jitrace.app.supply.attachment.FileAttachment;
@@ -58,10 +59,11 @@ public record AttachmentResponse(
                         : Optional.empty(),
                 heat.map(AttachmentSubject.Heat::number),
                 one.subject() instanceof AttachmentSubject.RecordedLot lot
-                        ? Optional.of(new RecordsOfLot(lot.maker(), lot.product(), lot.lot()))
+                        ? Optional.of(new RecordsOfLot(
+                                lot.maker().value(), lot.product().value(), lot.lot()))
                         : Optional.empty(),
-                heat.map(AttachmentSubject.Heat::maker),
-                one.author(),
+                heat.map(AttachmentSubject.Heat::maker).map(PartyId::value),
+                one.author().value(),
                 row.author(),
                 one.addedAt(),
                 Optional.of(one.leafIndex()).filter(index -> index > 0),

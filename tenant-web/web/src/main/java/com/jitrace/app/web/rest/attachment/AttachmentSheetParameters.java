@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.supply.attachment.AttachmentImporter;
 import jakarta.ws.rs.QueryParam;
@@ -20,6 +21,7 @@ public class AttachmentSheetParameters {
     private @Nullable String kind;
 
     public ImportOptions options() {
-        return AttachmentImporter.options(Objects.requireNonNullElse(party, ""), Objects.requireNonNullElse(kind, ""));
+        return AttachmentImporter.options(
+                new PartyId(Objects.requireNonNullElse(party, "")), Objects.requireNonNullElse(kind, ""));
     }
 }

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.attachment;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -105,7 +106,7 @@ public class AttachmentsResource {
         return slice.list(
                 ROWS_MAX,
                 offset -> attachmentReader
-                        .page(party, new ListQuery("", "", false, 1, ROWS_MAX, offset))
+                        .page(new PartyId(party), new ListQuery("", "", false, 1, ROWS_MAX, offset))
                         .rows(),
                 AttachmentResponse::of);
     }
@@ -120,7 +121,7 @@ public class AttachmentsResource {
                                 id,
                                 scope.kinds().label(id).english(),
                                 scope.brandName(),
-                                scope.party().id())))
+                                scope.party().id().value())))
                 .toList();
     }
 
@@ -144,7 +145,7 @@ public class AttachmentsResource {
             return ListChangeResponse.of(SaveResult.NotStored.of("codes", "attachment.no-subject"));
         }
         return ListChangeResponse.of(attachmentService.attach(
-                body.party().orElse(""),
+                new PartyId(body.party().orElse("")),
                 new AttachmentRequest(
                         0,
                         body.kind(),

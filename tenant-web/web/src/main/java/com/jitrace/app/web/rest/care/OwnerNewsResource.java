@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.care;
 
 import com.jitrace.app.consumer.message.BrandNewsService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.text.Language;
@@ -61,7 +62,7 @@ public class OwnerNewsResource {
         Optional<Language> language = request.language()
                 .map(tag -> Languages.ofConsumer(tag)
                         .orElseThrow(() -> RequestValidation.wrongForm("language", "a tag like fr or zh-CN")));
-        AfterSalesRefusalResponses.requireDone(brandNewsService.send(
-                new BrandNewsService.NewsDraft(request.product(), language, request.title(), request.text())));
+        AfterSalesRefusalResponses.requireDone(brandNewsService.send(new BrandNewsService.NewsDraft(
+                request.product().map(ProductId::new), language, request.title(), request.text())));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.care;
 
 import com.jitrace.app.consumer.service.WarrantyService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -33,7 +34,7 @@ public class WarrantiesResource {
     @Operation(operationId = "listWarranties", summary = "List the warranties of products")
     public List<ProductWarranty> all() {
         return warrantyService.all().stream()
-                .map(one -> new ProductWarranty(one.product(), one.months(), Optional.of(one.terms())))
+                .map(one -> new ProductWarranty(one.product().value(), one.months(), Optional.of(one.terms())))
                 .toList();
     }
 
@@ -45,6 +46,8 @@ public class WarrantiesResource {
             description = "Items keep the warranty with which they were sold.")
     public void set(ProductWarranty request) {
         AfterSalesRefusalResponses.requireDone(warrantyService.offer(
-                request.product(), request.months(), request.terms().orElse("")));
+                new ProductId(request.product()),
+                request.months(),
+                request.terms().orElse("")));
     }
 }

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.care;
 
 import com.jitrace.app.consumer.service.WorkshopAppointmentService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import jakarta.enterprise.context.RequestScoped;
@@ -41,7 +42,7 @@ public class WorkshopsResource {
     public List<WorkshopAnswer> all() {
         return workshopAppointmentService.all().stream()
                 .filter(WorkshopAppointmentService.WorkshopChoice::appointed)
-                .map(one -> new WorkshopAnswer(one.party(), one.name(), one.authorised()))
+                .map(one -> new WorkshopAnswer(one.party().value(), one.name(), one.authorised()))
                 .toList();
     }
 
@@ -51,7 +52,7 @@ public class WorkshopsResource {
     public void set(WorkshopRequest request) {
         AfterSalesRefusalResponses.requireDone(
                 request.appointed()
-                        ? workshopAppointmentService.appoint(request.party())
-                        : workshopAppointmentService.dismiss(request.party()));
+                        ? workshopAppointmentService.appoint(new PartyId(request.party()))
+                        : workshopAppointmentService.dismiss(new PartyId(request.party())));
     }
 }

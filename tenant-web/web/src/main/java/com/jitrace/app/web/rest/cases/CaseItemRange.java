@@ -40,7 +40,7 @@ public record CaseItemRange(
         @Schema(description = "Its despatch number") Optional<String> despatch) {
     static CaseItemRange of(CaseItemGroup line) {
         return new CaseItemRange(
-                line.items().ref(),
+                line.items().ref().value(),
                 line.items().first(),
                 line.items().last(),
                 line.caseNumber(),

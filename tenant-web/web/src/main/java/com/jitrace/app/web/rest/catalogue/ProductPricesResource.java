@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.catalogue;
 
 import com.jitrace.app.goods.catalogue.Price;
 import com.jitrace.app.goods.catalogue.ProductPriceService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -43,7 +44,7 @@ public class ProductPricesResource {
     @GET
     @Operation(operationId = "getProductPrice", summary = "Read a product's price")
     public ProductPrice one(@PathParam("id") String id) {
-        Price price = productPriceService.find(id).orElseThrow(RequestValidation::notFound);
+        Price price = productPriceService.find(new ProductId(id)).orElseThrow(RequestValidation::notFound);
         return new ProductPrice(
                 Optional.of(price.amount().doubleValue()),
                 Optional.of(price.currency().getCurrencyCode()));
@@ -74,7 +75,7 @@ public class ProductPricesResource {
     }
 
     private void store(String id, Optional<Price> price) {
-        productPriceService.set(id, price).ifPresent(fault -> {
+        productPriceService.set(new ProductId(id), price).ifPresent(fault -> {
             throw fault.field().equals("product")
                     ? RequestValidation.notFound()
                     : RequestValidation.refuse("FIELD_FORM", fault.in(Texts.in(Language.ENGLISH)));

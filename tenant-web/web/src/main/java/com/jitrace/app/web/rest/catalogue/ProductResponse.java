@@ -40,7 +40,7 @@ public record ProductResponse(
     static ProductResponse of(Product product) {
         ProductData sheet = product.sheet();
         return new ProductResponse(
-                product.id(),
+                product.id().value(),
                 product.gtin(),
                 Optional.of(product.sku()).filter(sku -> !sku.isEmpty()),
                 Optional.of(product.unit()).filter(unit -> !unit.isEmpty()),

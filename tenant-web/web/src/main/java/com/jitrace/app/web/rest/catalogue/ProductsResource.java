@@ -5,6 +5,7 @@ import com.jitrace.app.goods.catalogue.Product;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.catalogue.ProductForm;
 import com.jitrace.app.goods.catalogue.ProductService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -113,7 +114,7 @@ public class ProductsResource {
     @Operation(operationId = "getProduct", summary = "Get a product")
     public ProductResponse one(@PathParam("id") String id) {
         return productCatalogue
-                .find(user.required().organisation(), id)
+                .find(user.required().organisation(), new ProductId(id))
                 .map(ProductResponse::of)
                 .orElseThrow(RequestValidation::notFound);
     }
@@ -199,7 +200,7 @@ public class ProductsResource {
             summary = "Withdraw a product",
             description = "It gets no more codes and releases; writing its GTIN again brings it back.")
     public void withdraw(@PathParam("id") String id) {
-        if (!productService.withdraw(id)) {
+        if (!productService.withdraw(new ProductId(id))) {
             throw RequestValidation.notFound();
         }
     }
@@ -212,10 +213,12 @@ public class ProductsResource {
             summary = "List a product's versions",
             description = "Newest first.")
     public List<ProductVersionAnswer> versions(@PathParam("id") String id) {
-        if (productCatalogue.find(user.required().organisation(), id).isEmpty()) {
+        if (productCatalogue
+                .find(user.required().organisation(), new ProductId(id))
+                .isEmpty()) {
             throw RequestValidation.notFound();
         }
-        return productService.versions(id).stream()
+        return productService.versions(new ProductId(id)).stream()
                 .map(one -> new ProductVersionAnswer(
                         one.version(), one.sheetHash(), one.writtenBy(), one.writtenAt(), one.outboxId()))
                 .toList();

@@ -4,6 +4,8 @@ import com.jitrace.app.goods.code.CodeBatch;
 import com.jitrace.app.goods.code.CodeCancellationService;
 import com.jitrace.app.goods.code.CodeExportService;
 import com.jitrace.app.goods.code.CodeOrderService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.ProductListQueries;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
@@ -61,8 +63,8 @@ public class CodeBatchesResource {
             long submission) {
         static BatchAnswer of(CodeBatch batch) {
             return new BatchAnswer(
-                    batch.ref(),
-                    batch.productId(),
+                    batch.ref().value(),
+                    batch.productId().value(),
                     batch.gtin().value(),
                     batch.count(),
                     batch.licenceId(),
@@ -119,7 +121,9 @@ public class CodeBatchesResource {
         return slice.list(
                 CodeOrderService.ROWS_MAX,
                 offset -> productListQueries
-                        .orders(product, new ListQuery("", "", false, 1, CodeOrderService.ROWS_MAX, offset))
+                        .orders(
+                                new ProductId(product),
+                                new ListQuery("", "", false, 1, CodeOrderService.ROWS_MAX, offset))
                         .rows(),
                 BatchAnswer::of);
     }
@@ -137,9 +141,9 @@ public class CodeBatchesResource {
             """))
     @APIResponseSchema(value = CodeOrderAnswer.class, responseCode = "202")
     public Response order(CodeOrderRequest request) {
-        return switch (codeOrderService.order(request.product(), request.count())) {
+        return switch (codeOrderService.order(new ProductId(request.product()), request.count())) {
             case CodeOrderService.Ordered ordered ->
-                Response.accepted(new CodeOrderAnswer(ordered.ref(), ordered.job()))
+                Response.accepted(new CodeOrderAnswer(ordered.ref().value(), ordered.job()))
                         .location(URI.create("/api/v1/batches/" + ordered.ref()))
                         .build();
             case CodeOrderService.NotOrdered not ->
@@ -155,7 +159,7 @@ public class CodeBatchesResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getBatch", summary = "Get a batch")
     public BatchAnswer one(@PathParam("ref") String ref) {
-        return codeOrderService.find(ref).map(BatchAnswer::of).orElseThrow(RequestValidation::notFound);
+        return codeOrderService.find(new BatchRef(ref)).map(BatchAnswer::of).orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -176,8 +180,8 @@ public class CodeBatchesResource {
     public Response export(@PathParam("ref") String ref, ExportRequest request) {
         CodeExportService.Asking asking = request.first()
                 .map(first -> codeExportService.ask(
-                        ref, request.format(), first, RequestValidation.whole(request.last(), "last")))
-                .orElseGet(() -> codeExportService.askForAll(ref, request.format()));
+                        new BatchRef(ref), request.format(), first, RequestValidation.whole(request.last(), "last")))
+                .orElseGet(() -> codeExportService.askForAll(new BatchRef(ref), request.format()));
         return switch (asking) {
             case CodeExportService.Asked asked ->
                 Response.accepted(new ExportAsked(asked.request().id()))
@@ -200,7 +204,7 @@ public class CodeBatchesResource {
             description = "This cannot be undone.")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response cancel(@PathParam("ref") String ref, CancellationRequest request) {
-        return switch (codeCancellationService.cancel(ref, request.first(), request.last())) {
+        return switch (codeCancellationService.cancel(new BatchRef(ref), request.first(), request.last())) {
             case CodeCancellationService.Waiting waiting -> RestResponses.waiting(waiting.outboxId());
             case CodeCancellationService.NotCancelled not ->
                 refused("NOT_CANCELLED", "No code was cancelled", ref, not.code(), not.argument());

@@ -74,7 +74,7 @@ public class CodeExportsResource {
                 CodeDownloadService.ROWS_MAX,
                 codeDownloadService::downloads,
                 one -> new CodeDownload(
-                        one.ref(),
+                        one.ref().value(),
                         one.fileName(),
                         one.jobId(),
                         one.rowsGiven(),

@@ -74,7 +74,7 @@ public class SerialAdoptionsResource {
         static AdoptionAnswer of(SerialAdoptionQueries.ListedAdoption listed) {
             SerialAdoption one = listed.adoption();
             return new AdoptionAnswer(
-                    one.ref(),
+                    one.ref().value(),
                     one.gtin(),
                     one.count(),
                     !one.withGtin(),

@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.certificate.CredentialStatusListService;
 import com.jitrace.app.consumer.certificate.OwnerCertificateService;
 import com.jitrace.app.consumer.ownership.OwnableItemJson;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
@@ -95,7 +96,7 @@ public class OwnerCertificateStatusResource {
         boolean jwt =
                 format.equals("jwt") || String.valueOf(http.getHeader("Accept")).startsWith(JWT);
         Response.ResponseBuilder answer = Response.ok(credentialStatusListService
-                        .list(ref, purpose, list, jwt)
+                        .list(new BatchRef(ref), purpose, list, jwt)
                         .orElseThrow(RequestValidation::notFound))
                 .header("Access-Control-Allow-Origin", "*")
                 .header("Vary", "Accept");

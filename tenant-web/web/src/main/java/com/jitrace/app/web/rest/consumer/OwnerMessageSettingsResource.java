@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.consumer;
 import com.jitrace.app.consumer.message.OwnerMailConfirmationService;
 import com.jitrace.app.consumer.message.PushAddressRenewalService;
 import com.jitrace.app.consumer.push.PushIdentity;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
@@ -78,7 +79,7 @@ public class OwnerMessageSettingsResource {
     @Operation(operationId = "renewOwnerPush", summary = "Replace a push subscription")
     public void renew(PushRenewal request) {
         OwnerRequestSupport.unlessTooSoon(visitors.useLink(ClientAddress.of(http)));
-        OwnerRequestSupport.granted(
-                pushAddressRenewalService.renew(request.batches(), request.earlier(), request.renewed()));
+        OwnerRequestSupport.granted(pushAddressRenewalService.renew(
+                request.batches().stream().map(BatchRef::new).toList(), request.earlier(), request.renewed()));
     }
 }

@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.report.ProblemReportFilter;
 import com.jitrace.app.consumer.report.ProblemReportHandlingService;
 import com.jitrace.app.consumer.report.ProblemReportKind;
 import com.jitrace.app.consumer.report.ProblemReportStatus;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
@@ -144,7 +145,7 @@ public class ProblemReportsResource {
         ProblemReportFilter filter = new ProblemReportFilter(
                 Objects.toString(status, ""),
                 Objects.toString(kind, ""),
-                Objects.toString(product, ""),
+                new ProductId(Objects.toString(product, "")),
                 Objects.toString(text, ""));
         return slice.list(
                 ProblemReportHandlingService.ROWS_MAX,

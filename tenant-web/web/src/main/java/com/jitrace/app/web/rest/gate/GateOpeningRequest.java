@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.supply.gate.GateSettingsInput;
 import com.jitrace.app.supply.gate.SamplingPlan;
 import com.jitrace.app.web.rest.AcceptsFieldsOf;
@@ -37,7 +38,12 @@ public record GateOpeningRequest(
     }
 
     GateSettingsInput gate() {
-        return new GateSettingsInput(name, region, site.orElse(""), new HashSet<>(products), plan());
+        return new GateSettingsInput(
+                name,
+                region,
+                site.orElse(""),
+                new HashSet<>(products.stream().map(ProductId::new).toList()),
+                plan());
     }
 
     private boolean samples() {

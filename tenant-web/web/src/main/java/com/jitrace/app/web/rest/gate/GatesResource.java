@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.identifier.Identifier;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -64,7 +65,7 @@ public class GatesResource {
                     gate.sampling().plan(),
                     gate.sampling().n(),
                     gate.decisions(),
-                    view.products(),
+                    Identifier.values(view.products()),
                     gate.isClosed());
         }
     }

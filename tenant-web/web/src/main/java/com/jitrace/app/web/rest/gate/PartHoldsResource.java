@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -65,7 +66,7 @@ public class PartHoldsResource {
 
         PartHold.Target items() {
             return PartHold.Target.ofItems(
-                    RequestValidation.text(batch, "batch"),
+                    new BatchRef(RequestValidation.text(batch, "batch")),
                     RequestValidation.whole(first, "first"),
                     RequestValidation.whole(last, "last"));
         }

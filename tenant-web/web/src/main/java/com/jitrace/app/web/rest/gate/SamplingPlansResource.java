@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.gate;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -111,7 +112,10 @@ public class SamplingPlansResource {
     @Operation(operationId = "listSamplingPlans", summary = "List the part numbers' own sampling plans")
     public List<SamplingPlanAnswer> all() {
         return samplingPlanService.all().stream()
-                .flatMap(one -> one.plan().map(plan -> SamplingPlanAnswer.of(one.product(), plan)).stream())
+                .flatMap(one -> one
+                        .plan()
+                        .map(plan -> SamplingPlanAnswer.of(one.product().value(), plan))
+                        .stream())
                 .toList();
     }
 
@@ -124,7 +128,7 @@ public class SamplingPlansResource {
             description = "It holds at each gate. One failure more than the acceptance number stops the lot.")
     @APIResponse(responseCode = "204", description = "Saved")
     public Response set(@PathParam("product") String product, SamplingPlanRequest request) {
-        return answer(product, samplingPlanService.set(product, Optional.of(request.plan())));
+        return answer(product, samplingPlanService.set(new ProductId(product), Optional.of(request.plan())));
     }
 
     @DELETE
@@ -133,7 +137,7 @@ public class SamplingPlansResource {
     @Operation(operationId = "removeSamplingPlan", summary = "Let a part number follow each gate's plan")
     @APIResponse(responseCode = "204", description = "Removed")
     public Response remove(@PathParam("product") String product) {
-        return answer(product, samplingPlanService.set(product, Optional.empty()));
+        return answer(product, samplingPlanService.set(new ProductId(product), Optional.empty()));
     }
 
     private static Response answer(String product, SamplingPlanService.Outcome outcome) {

@@ -5,6 +5,7 @@ import com.jitrace.app.channel.flow.ChannelViewService;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.web.rest.PageParameters;
@@ -64,7 +65,7 @@ public class ChannelsResource {
                 throw RequestValidation.refuse(
                         "FIELD_FORM", "The parameter \"days\" must be at most " + ChannelMapFilter.DAYS_MAX + ".");
             }
-            return new ChannelMapFilter(period, product, partner, place);
+            return new ChannelMapFilter(period, new ProductId(product), partner, place);
         }
     }
 

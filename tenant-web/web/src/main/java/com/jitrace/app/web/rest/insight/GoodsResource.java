@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.insight;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
@@ -59,9 +60,9 @@ public class GoodsResource {
         static GoodsListRow of(GoodsRow row) {
             GoodsSumKey group = row.group();
             return new GoodsListRow(
-                    group.ref(),
-                    group.custodian(),
-                    group.addressee(),
+                    group.ref().value(),
+                    group.custodian().value(),
+                    group.addressee().value(),
                     group.place(),
                     group.status(),
                     row.items(),
@@ -99,7 +100,8 @@ public class GoodsResource {
             @Parameter(description = "Counted from 1") @QueryParam("page") @DefaultValue("1") String page,
             @Context UriInfo address) {
         int wanted = PageParameters.number("page", page, 1);
-        GoodsFilter filter = new GoodsFilter(text, product, holder, place.toUpperCase(Locale.ROOT), stage(stage));
+        GoodsFilter filter =
+                new GoodsFilter(text, new ProductId(product), holder, place.toUpperCase(Locale.ROOT), stage(stage));
         PagedRows<GoodsRow> found = goodsListQueries.page(filter, wanted);
         // for a page that does not exist the list gives the nearest one, which a program would count twice
         List<GoodsRow> rows = found.number() == wanted ? found.rows() : List.of();

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.insight;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.BookPeriod;
 import com.jitrace.app.insight.numbers.GoodsOverviewService;
@@ -110,7 +111,7 @@ public class StatisticsResource {
         GoodsOverviewService.Cut cut = new GoodsOverviewService.Cut(
                 months.isEmpty() ? upTo(DAYS_MAX, "days", days) : 0,
                 months.isEmpty() ? 0 : upTo(BookPeriod.MONTHS_OF_A_YEAR, "months", months),
-                product,
+                new ProductId(product),
                 place.toUpperCase(Locale.ROOT));
         return switch (by) {
             case "region" -> rows(goodsOverviewService.read(cut, BookGrouping.PLACE), region -> region);

@@ -6,6 +6,7 @@ import com.jitrace.app.goods.label.LabelPaper;
 import com.jitrace.app.goods.label.LabelPreviewService;
 import com.jitrace.app.goods.label.LabelPrintCheck;
 import com.jitrace.app.goods.label.Symbology;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -177,7 +178,7 @@ public class LabelDesignsResource {
         LabelDesign design = labelDesignService.find(id).orElseThrow(RequestValidation::notFound);
         return switch (batch.isEmpty()
                 ? labelPreviewService.ofSample(design)
-                : labelPreviewService.ofBatch(design, batch, lot)) {
+                : labelPreviewService.ofBatch(design, new BatchRef(batch), lot)) {
             case LabelPrintCheck.Printable proof ->
                 Response.ok(proof.svg().getBytes(StandardCharsets.UTF_8), "image/svg+xml")
                         .build();

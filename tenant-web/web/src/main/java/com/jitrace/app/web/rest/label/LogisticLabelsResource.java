@@ -4,6 +4,7 @@ import com.jitrace.app.goods.label.logistic.LogisticLabelFormat;
 import com.jitrace.app.goods.label.logistic.LogisticLabelService;
 import com.jitrace.app.goods.label.logistic.LogisticUnit;
 import com.jitrace.app.goods.label.logistic.PackingListFile;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -123,7 +124,9 @@ public class LogisticLabelsResource {
         if (unit.isEmpty() && batch.isEmpty()) {
             throw RequestValidation.missing("unit");
         }
-        return unit.isEmpty() ? new LogisticLabelService.OfBatch(batch) : new LogisticLabelService.Inside(unit);
+        return unit.isEmpty()
+                ? new LogisticLabelService.OfBatch(new BatchRef(batch))
+                : new LogisticLabelService.Inside(unit);
     }
 
     private static Response download(String name, String type, byte[] file) {

@@ -55,7 +55,7 @@ public record PrintOrderResponse(
                 order.state(),
                 brand,
                 order.printer(),
-                order.ref(),
+                order.ref().value(),
                 order.product(),
                 order.lot(),
                 order.span().first(),

@@ -9,6 +9,8 @@ import com.jitrace.app.goods.printing.PrintOrderViewService;
 import com.jitrace.app.goods.printing.PrintRequest;
 import com.jitrace.app.goods.printing.PrintRunReportService;
 import com.jitrace.app.goods.printing.PrintedItemReleaseService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -129,14 +131,14 @@ public class PrintOrdersResource {
     public Response order(PrintOrderRequest request) {
         return answer(
                 printOrderService.order(new PrintRequest(
-                        request.batch(),
+                        new BatchRef(request.batch()),
                         request.first().orElse(0),
                         request.last(),
                         request.design().orElse(""),
                         request.format(),
                         request.perFile(),
                         request.lot().orElse(""),
-                        request.printer().orElse(""),
+                        new PartyId(request.printer().orElse("")),
                         request.note().orElse(""))),
                 ordered -> Response.accepted(new PrintOrderAsked(
                                 ordered.id(), ordered.approval(), FileReadingRemarkResponse.of(ordered.warnings())))

@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.line;
 
 import com.jitrace.app.goods.nfc.NfcTagService;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -68,7 +69,7 @@ public class NfcTagsResource {
                         .rows(),
                 one -> new TagRangeAnswer(
                         one.id(),
-                        one.items().ref(),
+                        one.items().ref().value(),
                         one.items().first(),
                         one.items().last(),
                         one.tapped(),
@@ -103,7 +104,8 @@ public class NfcTagsResource {
             """)
     @APIResponseSchema(value = TagFileAsked.class, responseCode = "202")
     public Response ask(TagFileRequest request) {
-        return switch (nfcTagService.ask(new GoodsSelection.Range(request.batch(), request.first(), request.last()))) {
+        return switch (nfcTagService.ask(
+                new GoodsSelection.Range(new BatchRef(request.batch()), request.first(), request.last()))) {
             case NfcTagService.Asked asked ->
                 Response.accepted(new TagFileAsked(asked.approval()))
                         .location(URI.create("/api/v1/approvals/" + asked.approval()))

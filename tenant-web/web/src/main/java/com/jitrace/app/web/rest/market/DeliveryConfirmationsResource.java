@@ -2,6 +2,8 @@ package com.jitrace.app.web.rest.market;
 
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.arrival.LotReceiverQueries;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -69,7 +71,7 @@ public class DeliveryConfirmationsResource {
                     String lot) {
         return lotReceiverQueries.of(RequestValidation.text(Optional.ofNullable(lot), "lot")).stream()
                 .map(one -> new LotShipmentAnswer(
-                        one.party(), one.receiver(), one.shippedAt(), one.items(), one.order(), one.despatch()))
+                        one.party().value(), one.receiver(), one.shippedAt(), one.items(), one.order(), one.despatch()))
                 .toList();
     }
 
@@ -78,7 +80,9 @@ public class DeliveryConfirmationsResource {
     @Operation(operationId = "confirmDelivery", summary = "Confirm that shipments have reached a partner")
     public ArrivalAnswer confirm(ArrivalRequest request) {
         return deliveryConfirmationService
-                .confirm(request.partner(), request.batch().orElse(""))
+                .confirm(
+                        new PartyId(request.partner()),
+                        new BatchRef(request.batch().orElse("")))
                 .map(ArrivalAnswer::new)
                 .orElseThrow(RequestValidation::notFound);
     }
@@ -91,7 +95,7 @@ public class DeliveryConfirmationsResource {
     @Operation(operationId = "setPartnerSilent", summary = "Say whether a partner has stopped recording")
     @APIResponse(responseCode = "204", description = "Stored")
     public Response silence(SilenceRequest request) {
-        if (!deliveryConfirmationService.setSilent(request.partner(), request.silent())) {
+        if (!deliveryConfirmationService.setSilent(new PartyId(request.partner()), request.silent())) {
             throw RequestValidation.notFound();
         }
         return Response.noContent().build();

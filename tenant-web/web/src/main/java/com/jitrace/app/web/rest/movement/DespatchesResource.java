@@ -4,6 +4,7 @@ import com.jitrace.app.goods.despatch.DespatchAnnouncementService;
 import com.jitrace.app.goods.despatch.DespatchCountService;
 import com.jitrace.app.goods.despatch.DespatchQueries;
 import com.jitrace.app.goods.outcome.RecordingResult;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -89,7 +90,7 @@ public class DespatchesResource {
     @APIResponseSchema(value = AnnouncedDespatch.class, responseCode = "200")
     public Response announce(AnnouncementRequest request, @BeanParam ResponseLanguage language) {
         return switch (despatchAnnouncementService.announce(
-                request.to(), request.advice().read())) {
+                new PartyId(request.to()), request.advice().read())) {
             case DespatchAnnouncementService.Announced announced ->
                 Response.ok(new AnnouncedDespatch(announced.id())).build();
             case DespatchAnnouncementService.NotAnnounced not ->

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.movement;
 
 import com.jitrace.app.goods.custody.GoodsInCustodyService;
+import com.jitrace.app.identifier.PartyId;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -37,7 +38,7 @@ public record ItemRange(
 
     private static ItemRange of(GoodsInCustodyService.Lot lot, Optional<GoodsInCustodyService.UnderWay> sent) {
         return new ItemRange(
-                lot.ref(),
+                lot.ref().value(),
                 lot.first(),
                 lot.last(),
                 lot.count(),
@@ -45,7 +46,7 @@ public record ItemRange(
                 lot.place(),
                 lot.unit(),
                 lot.sscc(),
-                sent.map(GoodsInCustodyService.UnderWay::to),
+                sent.map(GoodsInCustodyService.UnderWay::to).map(PartyId::value),
                 sent.map(GoodsInCustodyService.UnderWay::since),
                 sent.map(GoodsInCustodyService.UnderWay::late));
     }

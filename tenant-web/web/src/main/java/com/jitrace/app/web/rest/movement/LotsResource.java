@@ -65,7 +65,7 @@ public class LotsResource {
             LotDates days = row.days();
             return new LotAnswer(
                     row.id(),
-                    row.productId(),
+                    row.productId().value(),
                     row.gtin(),
                     row.label(),
                     days.made().map(LocalDate::toString),

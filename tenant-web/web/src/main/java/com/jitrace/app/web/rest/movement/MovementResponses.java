@@ -4,6 +4,7 @@ import com.jitrace.app.goods.outcome.MovementRefusal;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.selection.GoodsSelection;
 import com.jitrace.app.goods.selection.RefusedItemInputLookupService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.web.rest.ResponseLanguage;
 import com.jitrace.app.web.rest.RestResponses;
@@ -43,7 +44,7 @@ class MovementResponses {
     private MovementRefusal withPartyName(MovementRefusal refusal) {
         return refusal.blocked()
                 .filter(one -> one.why().namesParty())
-                .flatMap(one -> goodsNameQueries.party(one.other()).map(one::about))
+                .flatMap(one -> goodsNameQueries.party(new PartyId(one.other())).map(one::about))
                 .map(named -> named.refusal().withSubject(refusal.subject()))
                 .orElse(refusal);
     }

@@ -9,6 +9,7 @@ import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -85,7 +86,8 @@ public class MovementsOnBehalfResource {
     @Operation(operationId = "transferFromPartner", summary = "Hand such a partner's goods on to another")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response transfer(ShipmentRequest request, @BeanParam ResponseLanguage language) {
-        ShipGoodsCommand shipment = new ShipGoodsCommand(request.selection(), request.to(), request.where())
+        ShipGoodsCommand shipment = new ShipGoodsCommand(
+                        request.selection(), new PartyId(request.to()), request.where())
                 .with(request.advice().map(DespatchAdviceFields::read).orElse(DespatchAdvice.NONE));
         return record(shipment, request, request.packValues(), language);
     }

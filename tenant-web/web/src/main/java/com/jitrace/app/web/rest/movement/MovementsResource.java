@@ -15,6 +15,7 @@ import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.LastUserPlaceService;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -120,7 +121,7 @@ public class MovementsResource {
     public Response ship(ShipmentRequest request, @BeanParam ResponseLanguage language) {
         return movementResponses.of(
                 movementService.record(
-                        new ShipGoodsCommand(request.selection(), request.to(), where(request))
+                        new ShipGoodsCommand(request.selection(), new PartyId(request.to()), where(request))
                                 .with(request.advice()
                                         .map(DespatchAdviceFields::read)
                                         .orElse(DespatchAdvice.NONE)),

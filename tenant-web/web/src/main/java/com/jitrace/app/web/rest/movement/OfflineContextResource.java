@@ -93,7 +93,9 @@ public class OfflineContextResource {
                 Optional.of(true).filter(any -> who.has(Role.BRAND_ADMIN) || who.has(Role.BRAND_USER));
         List<Receiver> receivers = partnerLookup.addressees(who.organisation()).stream()
                 .map(one -> new Receiver(
-                        one.party(), one.name(), Optional.of(one.number()).filter(number -> !number.isEmpty())))
+                        one.party().value(),
+                        one.name(),
+                        Optional.of(one.number()).filter(number -> !number.isEmpty())))
                 .toList();
         String version =
                 Hash.over(receivers.toString().getBytes(StandardCharsets.UTF_8)).hex();

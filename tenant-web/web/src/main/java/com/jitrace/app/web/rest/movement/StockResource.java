@@ -97,8 +97,8 @@ public class StockResource {
         return new UnitAnswer(
                 view.unit().id(),
                 view.sscc(),
-                view.unit().custody().custodian(),
-                view.unit().custody().addressee(),
+                view.unit().custody().custodian().value(),
+                view.unit().custody().addressee().value(),
                 view.unit().inside(),
                 view.count(),
                 ItemRange.of(view.contents()),
@@ -106,8 +106,8 @@ public class StockResource {
                 view.journey().stream()
                         .map(step -> new UnitStep(
                                 step.act(),
-                                step.author(),
-                                step.toParty(),
+                                step.author().value(),
+                                step.toParty().value(),
                                 view.region(step),
                                 step.blockTime(),
                                 step.leafIndex()))

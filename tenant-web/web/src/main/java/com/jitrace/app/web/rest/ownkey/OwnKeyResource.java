@@ -64,7 +64,7 @@ public class OwnKeyResource {
     @Operation(operationId = "readOwnKey", summary = "Read the brand's own key")
     public OwnKeyAnswer read() {
         OwnKeyChainState key = ownKeyService.current();
-        return new OwnKeyAnswer(ownKeyService.brandParty(), key.pub(), key.lapses(), key.next(), key.lapsed());
+        return new OwnKeyAnswer(ownKeyService.brandParty().value(), key.pub(), key.lapses(), key.next(), key.lapsed());
     }
 
     @POST

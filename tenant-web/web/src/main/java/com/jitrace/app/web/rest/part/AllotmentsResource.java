@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -69,9 +71,9 @@ public class AllotmentsResource {
     public List<AllotmentRow> all() {
         return codeAllotmentService.all().stream()
                 .map(row -> new AllotmentRow(
-                        row.party(),
+                        row.party().value(),
                         row.supplier(),
-                        row.product(),
+                        row.product().value(),
                         row.part(),
                         row.granted(),
                         row.drawn(),
@@ -87,7 +89,11 @@ public class AllotmentsResource {
     @APIResponseSchema(value = AllotmentAnswer.class, responseCode = "200")
     public Response grant(AllotmentRequest request) {
         return switch (codeAllotmentService.grant(
-                request.party(), request.product(), request.codes(), request.sources(), request.marks())) {
+                new PartyId(request.party()),
+                new ProductId(request.product()),
+                request.codes(),
+                request.sources(),
+                request.marks())) {
             case CodeAllotmentService.Granted granted ->
                 Response.ok(new AllotmentAnswer(granted.granted(), granted.drawn()))
                         .build();

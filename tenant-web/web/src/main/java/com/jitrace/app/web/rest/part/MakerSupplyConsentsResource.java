@@ -56,7 +56,7 @@ public class MakerSupplyConsentsResource {
             SupplyConsent consent = listed.consent();
             return new SupplyConsentAnswer(
                     consent.getId(),
-                    consent.getProductId(),
+                    consent.getProductId().value(),
                     listed.names().gtin(),
                     listed.names().sender(),
                     listed.names().customer(),

@@ -1,5 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -75,7 +77,8 @@ public class PartFilesResource {
     @APIResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/pdf"))
     public Response drawing(
             @PathParam("party") String party, @PathParam("product") String product, @PathParam("sha256") String hash) {
-        return FileDownloads.of(
-                partFileService.findDrawing(party, product, hash).orElseThrow(RequestValidation::notFound));
+        return FileDownloads.of(partFileService
+                .findDrawing(new PartyId(party), new ProductId(product), hash)
+                .orElseThrow(RequestValidation::notFound));
     }
 }

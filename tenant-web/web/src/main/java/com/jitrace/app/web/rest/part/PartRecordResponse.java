@@ -68,8 +68,8 @@ public record PartRecordResponse(
         PartMeasurementRecord written = row.read().record();
         return new PartRecordResponse(
                 stored.subject(),
-                stored.productId(),
-                stored.authorParty(),
+                stored.productId().value(),
+                stored.authorParty().value(),
                 stored.entered(),
                 stored.serial(),
                 stored.lot(),

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.part;
 
 import com.jitrace.app.goods.recording.ImportPlaceOption;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -175,7 +176,7 @@ public class PartRecordsResource {
         if (!item) {
             throw RequestValidation.notFound();
         }
-        return partRecordViewService.of(ref, Integer.parseInt(index)).stream()
+        return partRecordViewService.of(new BatchRef(ref), Integer.parseInt(index)).stream()
                 .map(PartRecordResponse::of)
                 .toList();
     }

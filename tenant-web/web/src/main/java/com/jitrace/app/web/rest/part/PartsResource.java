@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -39,7 +40,7 @@ public class PartsResource {
             PartSpecification specification) {
         static PartNumberAnswer of(SpecificationService.Row row) {
             return new PartNumberAnswer(
-                    row.product().id(),
+                    row.product().id().value(),
                     row.product().name(),
                     row.product().gtin(),
                     row.number().tracing(),
@@ -71,7 +72,10 @@ public class PartsResource {
     @Allowed({Role.BRAND_ADMIN, Role.BRAND_USER, Role.AUDITOR})
     @Operation(operationId = "getPartNumber", summary = "Get a part number with its specification")
     public PartNumberAnswer one(@PathParam("product") String product) {
-        return specificationService.find(product).map(PartNumberAnswer::of).orElseThrow(RequestValidation::notFound);
+        return specificationService
+                .find(new ProductId(product))
+                .map(PartNumberAnswer::of)
+                .orElseThrow(RequestValidation::notFound);
     }
 
     @POST
@@ -83,7 +87,8 @@ public class PartsResource {
             summary = "Write the next specification of a part",
             description = "Makes a product a part number, or adds the next version of its specification.")
     public SpecificationAnswer specify(@PathParam("product") String product, SpecificationRequest request) {
-        return switch (specificationService.specify(product, request.chosenTracing(), request.specification())) {
+        return switch (specificationService.specify(
+                new ProductId(product), request.chosenTracing(), request.specification())) {
             case SpecificationService.Specified specified ->
                 new SpecificationAnswer(specified.version(), specified.hash());
             case SpecificationService.UnknownProduct unknown -> throw RequestValidation.notFound();

@@ -1,5 +1,8 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -72,10 +75,10 @@ public class SupplierPartNumbersResource {
         static SupplyOffer of(SupplierPartNumberService.Offer offer) {
             SupplierPartNumberService.Part part = offer.part();
             return new SupplyOffer(
-                    offer.party(),
+                    offer.party().value(),
                     offer.manufacturer(),
-                    offer.addressee(),
-                    part.product(),
+                    offer.addressee().value(),
+                    part.product().value(),
                     part.name(),
                     part.gtin(),
                     part.tracing(),
@@ -105,7 +108,13 @@ public class SupplierPartNumbersResource {
         static CodeDraw of(SupplierPartNumberService.Drawn draw) {
             String state = draw.there() ? "THERE" : draw.givenUp() ? "GIVEN_UP" : "WAITING";
             return new CodeDraw(
-                    draw.party(), draw.ref(), draw.product(), draw.name(), draw.count(), state, draw.fetched());
+                    draw.party().value(),
+                    draw.ref().value(),
+                    draw.product().value(),
+                    draw.name(),
+                    draw.count(),
+                    state,
+                    draw.fetched());
         }
     }
 
@@ -152,9 +161,10 @@ public class SupplierPartNumbersResource {
             description = "They can be downloaded once the state of the draw is THERE.")
     @APIResponseSchema(value = CodeDrawAnswer.class, responseCode = "202")
     public Response draw(CodeDrawRequest request) {
-        return switch (supplierCodeOrderService.draw(request.party(), request.product(), request.count())) {
+        return switch (supplierCodeOrderService.draw(
+                new PartyId(request.party()), new ProductId(request.product()), request.count())) {
             case SupplierCodeOrderService.Drawn drawn ->
-                Response.accepted(new CodeDrawAnswer(drawn.ref()))
+                Response.accepted(new CodeDrawAnswer(drawn.ref().value()))
                         .location(URI.create("/api/v1/supplies/draws"))
                         .build();
             case SupplierCodeOrderService.NotDrawn not
@@ -180,8 +190,8 @@ public class SupplierPartNumbersResource {
             @PathParam("product") String product,
             @BeanParam ResponseLanguage language) {
         return supplierPartNumberService.offers().stream()
-                .filter(offer ->
-                        offer.party().equals(party) && offer.part().product().equals(product))
+                .filter(offer -> offer.party().value().equals(party)
+                        && offer.part().product().value().equals(product))
                 .findFirst()
                 .map(offer -> FileDownloads.of(
                         "parts.csv",
@@ -202,7 +212,7 @@ public class SupplierPartNumbersResource {
     public Response labels(
             @PathParam("ref") String ref,
             @QueryParam("first") @DefaultValue("0") @Parameter(description = "The first item, from 0") String first) {
-        return printer.printDrawn(ref, PageParameters.number("first", first, 0))
+        return printer.printDrawn(new BatchRef(ref), PageParameters.number("first", first, 0))
                 .map(pdf -> FileDownloads.of(ref + ".pdf", "application/pdf", pdf))
                 .orElseThrow(RequestValidation::notFound);
     }
@@ -222,7 +232,7 @@ public class SupplierPartNumbersResource {
             description = "The columns item, gtin, code and link",
             content = @Content(mediaType = "text/csv"))
     public Response list(@PathParam("ref") String ref) {
-        return switch (supplierCodeOrderService.fetch(ref)) {
+        return switch (supplierCodeOrderService.fetch(new BatchRef(ref))) {
             case SupplierCodeOrderService.Fetched fetched ->
                 Response.ok(fetched.csv(), "text/csv; charset=utf-8")
                         .header("Content-Disposition", "attachment; filename=\"" + fetched.ref() + ".csv\"")

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.supply.registration.SupplierSheetImporter;
 import jakarta.ws.rs.DefaultValue;
@@ -19,6 +20,6 @@ public class SupplierSheetParameters {
     private String product = "";
 
     public ImportOptions options() {
-        return SupplierSheetImporter.options(party, product);
+        return SupplierSheetImporter.options(new PartyId(party), product);
     }
 }

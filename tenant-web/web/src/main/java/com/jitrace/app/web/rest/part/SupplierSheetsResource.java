@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.part;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -63,10 +64,10 @@ public class SupplierSheetsResource {
         static SupplierSheetAnswer of(SupplierSheetService.ListedSheet listed) {
             SupplierSheet sheet = listed.sheet();
             return new SupplierSheetAnswer(
-                    sheet.ref(),
-                    sheet.partyId(),
+                    sheet.ref().value(),
+                    sheet.partyId().value(),
                     listed.supplier(),
-                    sheet.productId(),
+                    sheet.productId().value(),
                     listed.part(),
                     sheet.pieces(),
                     sheet.marks(),
@@ -125,7 +126,7 @@ public class SupplierSheetsResource {
     public Response labels(
             @PathParam("batch") String batch,
             @QueryParam("first") @DefaultValue("0") @Parameter(description = "0, 2400, 4800 and so on") String first) {
-        return sheets.labels(batch, PageParameters.number("first", first, 0))
+        return sheets.labels(new BatchRef(batch), PageParameters.number("first", first, 0))
                 .map(pdf -> FileDownloads.of(batch + ".pdf", "application/pdf", pdf))
                 .orElseThrow(RequestValidation::notFound);
     }

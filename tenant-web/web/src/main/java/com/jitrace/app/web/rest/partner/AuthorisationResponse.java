@@ -31,7 +31,7 @@ public record AuthorisationResponse(
         return new AuthorisationResponse(
                 one.id(),
                 by,
-                one.toParty(),
+                one.toParty().value(),
                 one.acts(),
                 one.products(),
                 one.regions(),

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.partner;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -64,7 +65,8 @@ public class DelegationsResource {
             description = "Its own authorisations, and those that it has passed on.")
     public List<AuthorisationResponse> all() {
         return delegationService.all().stream()
-                .map(one -> AuthorisationResponse.of(one, Optional.of(one.byParty())))
+                .map(one ->
+                        AuthorisationResponse.of(one, Optional.of(one.byParty().value())))
                 .toList();
     }
 
@@ -83,7 +85,7 @@ public class DelegationsResource {
                 scope(request.regions(), "regions", "\\*|[A-Z]{2}(-[A-Z0-9]{1,3})?"),
                 request.from(),
                 request.until());
-        return switch (delegationService.delegate(request.authorisation(), request.to(), scope)) {
+        return switch (delegationService.delegate(request.authorisation(), new PartyId(request.to()), scope)) {
             case DelegationService.Delegated(long submission, String authorisation) ->
                 RestResponses.accepted(new DelegationAnswer(List.of(submission), authorisation), submission);
             case DelegationService.NotDelegated(String code) -> {

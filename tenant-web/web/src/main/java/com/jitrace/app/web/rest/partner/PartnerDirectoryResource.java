@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.governance.tier.PartnerDetailsService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -45,7 +46,7 @@ public class PartnerDirectoryResource {
     @APIResponseSchema(value = ListChangeResponse.class, responseCode = "200")
     public Response change(@PathParam("party") String party, PartnerEntryRequest request) {
         List<FieldFault> faults = service.change(
-                        party, request.name(), request.details().details())
+                        new PartyId(party), request.name(), request.details().details())
                 .orElseThrow(RequestValidation::notFound);
         return faults.isEmpty()
                 ? ListChangeResponse.of(new SaveResult.Stored(List.of(party), 0, 1, List.of()))

@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.governance.tier.PartnerSignUpLinkService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -42,7 +43,7 @@ public class PartnerSignUpLinksResource {
             description = "A listed partner gets its organisation with the first one.")
     @APIResponseSchema(value = PartnerLink.class, responseCode = "200")
     public Response link(@PathParam("party") String party) {
-        return switch (partnerSignUpLinkService.renew(party)) {
+        return switch (partnerSignUpLinkService.renew(new PartyId(party))) {
             case PartnerSignUpLinkService.Linked linked ->
                 Response.ok(new PartnerLink(new SecretText(linked.token()))).build();
             case PartnerSignUpLinkService.NotLinked not -> ListChangeResponse.refused(List.of(not.fault()));

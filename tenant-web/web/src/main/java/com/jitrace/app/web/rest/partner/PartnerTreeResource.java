@@ -7,6 +7,7 @@ import com.jitrace.app.governance.tier.PartnerForm;
 import com.jitrace.app.governance.tier.PartnerImporter;
 import com.jitrace.app.governance.tier.PartnerTreeService;
 import com.jitrace.app.governance.tier.PartnershipEndService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -164,7 +165,7 @@ public class PartnerTreeResource {
                         .rows();
         return rows.stream()
                 .map(row -> new TierAnswer(
-                        row.party(),
+                        row.party().value(),
                         row.name(),
                         row.brand(),
                         row.parent(),
@@ -200,7 +201,7 @@ public class PartnerTreeResource {
                 RestResponses.accepted(
                         new AdmissionAnswer(
                                 List.of(admitted.submission()),
-                                admitted.party(),
+                                admitted.party().value(),
                                 admitted.token().map(SecretText::new)),
                         admitted.submission());
             case PartnerAdmissionService.NotAdmitted not -> ListChangeResponse.refused(not.faults());
@@ -239,11 +240,11 @@ public class PartnerTreeResource {
             description = "Also of the partners below it.")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response end(@PathParam("party") String party, PartnershipEnd request) {
-        if (partnershipEndService.concerned(party).isEmpty()) {
+        if (partnershipEndService.concerned(new PartyId(party)).isEmpty()) {
             throw RequestValidation.notFound();
         }
         RecordingResult ended =
-                partnershipEndService.end(party, request.stockTo().orElse(""));
+                partnershipEndService.end(new PartyId(party), request.stockTo().orElse(""));
         return ended instanceof RecordingResult.Waiting waiting
                         && waiting.outboxIds().isEmpty()
                 ? Response.accepted(new SubmissionAccepted(List.of(), Optional.of(0), Optional.empty()))
@@ -261,7 +262,7 @@ public class PartnerTreeResource {
     @APIResponseSchema(value = CodeAccessAsked.class, responseCode = "202")
     public Response share(@PathParam("party") String party) {
         return Response.accepted(partnerCodeAccessService
-                        .ask(party)
+                        .ask(new PartyId(party))
                         .map(CodeAccessAsked::new)
                         .orElseThrow(RequestValidation::notFound))
                 .build();
@@ -273,7 +274,7 @@ public class PartnerTreeResource {
     @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "endCodeAccess", summary = "Stop a partner's reading of codes")
     public void stopSharing(@PathParam("party") String party) {
-        if (!partnerCodeAccessService.stop(party)) {
+        if (!partnerCodeAccessService.stop(new PartyId(party))) {
             throw RequestValidation.notFound();
         }
     }

@@ -5,6 +5,7 @@ import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.PartnerInvitationService;
 import com.jitrace.app.governance.PartnerVisibilityService;
 import com.jitrace.app.governance.territory.TerritoryInput;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.CurrentUser;
@@ -114,7 +115,7 @@ public class PartnersResource {
     public List<PartnerAnswer> all() {
         return partnerLookup.all(user.required().organisation()).stream()
                 .map(partner -> new PartnerAnswer(
-                        partner.party(),
+                        partner.party().value(),
                         partner.name(),
                         Optional.of(partner.details().number()).filter(number -> !number.isEmpty())))
                 .toList();
@@ -162,7 +163,7 @@ public class PartnersResource {
     @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "setPartnerAddressees", summary = "Set whom a partner sees as addressees")
     public void show(@PathParam("party") String party, PartnerAddressees request) {
-        if (!partnerVisibilityService.show(party, Set.copyOf(request.parties()))) {
+        if (!partnerVisibilityService.show(new PartyId(party), Set.copyOf(request.parties()))) {
             throw RequestValidation.notFound();
         }
     }
@@ -187,7 +188,7 @@ public class PartnersResource {
             """)
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response authorise(@PathParam("party") String party, AuthorisationRequest request) {
-        if (!partnerLookup.isPartner(user.required().organisation(), party)) {
+        if (!partnerLookup.isPartner(user.required().organisation(), new PartyId(party))) {
             throw RequestValidation.notFound();
         }
         if (request.regions().stream().anyMatch(AdministrativeDivisions::known)) {
@@ -209,7 +210,7 @@ public class PartnersResource {
                 request.from(),
                 request.until());
         try {
-            return RestResponses.waiting(authorisationService.authorise(party, scope));
+            return RestResponses.waiting(authorisationService.authorise(new PartyId(party), scope));
         } catch (MalformedStatementException e) {
             throw RequestValidation.refuse(
                     "SCOPE_FORM",

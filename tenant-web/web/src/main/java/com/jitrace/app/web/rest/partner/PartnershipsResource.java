@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.partner;
 
 import com.jitrace.app.governance.tier.PartnershipOfferService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -38,7 +39,7 @@ public class PartnershipsResource {
     @Operation(operationId = "listPartnerships", summary = "List the brands that you work for")
     public List<PartnershipAnswer> all() {
         return partnershipOfferService.all().stream()
-                .map(one -> new PartnershipAnswer(one.party(), one.brand(), one.state()))
+                .map(one -> new PartnershipAnswer(one.party().value(), one.brand(), one.state()))
                 .toList();
     }
 
@@ -50,7 +51,7 @@ public class PartnershipsResource {
             summary = "Accept a brand's offer",
             description = "Your first record for the brand does the same.")
     public void accept(@PathParam("party") String party) {
-        if (!partnershipOfferService.accept(party)) {
+        if (!partnershipOfferService.accept(new PartyId(party))) {
             throw RequestValidation.notFound();
         }
     }
@@ -60,7 +61,7 @@ public class PartnershipsResource {
     @RequiredApiScope(ApiKeyScope.PARTNERS)
     @Operation(operationId = "leavePartnership", summary = "Decline an offer, or leave a brand")
     public void leave(@PathParam("party") String party) {
-        if (!partnershipOfferService.leave(party)) {
+        if (!partnershipOfferService.leave(new PartyId(party))) {
             throw RequestValidation.notFound();
         }
     }

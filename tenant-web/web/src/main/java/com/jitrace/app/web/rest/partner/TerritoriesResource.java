@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.partner;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -80,7 +81,7 @@ public class TerritoriesResource {
             summary = "List a partner's territories",
             description = "The latest first, with earlier and future ones. A partner can ask for its own.")
     public List<TerritoryAnswer> all(@PathParam("party") String party) {
-        return territories.periods(party).orElseThrow(RequestValidation::notFound).stream()
+        return territories.periods(new PartyId(party)).orElseThrow(RequestValidation::notFound).stream()
                 .map(TerritoryAnswer::of)
                 .toList();
     }
@@ -92,7 +93,7 @@ public class TerritoriesResource {
     @Operation(operationId = "moveTerritory", summary = "Change a partner's territory")
     @APIResponseSchema(value = SubmissionAccepted.class, responseCode = "202")
     public Response move(@PathParam("party") String party, TerritoryRequest request) {
-        return switch (territories.move(party, String.join(";", request.places()), request.from())) {
+        return switch (territories.move(new PartyId(party), String.join(";", request.places()), request.from())) {
             case TerritoryService.Moved moved ->
                 Response.accepted(new SubmissionAccepted(moved.submissions(), Optional.empty(), Optional.empty()))
                         .build();

@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.passport;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.passport.author.PassportWritePermit;
@@ -43,8 +44,8 @@ public class PassportWritePermitsResource {
     @Operation(operationId = "listPassportPermits", summary = "List what partners may write")
     public List<PermittedFields> all() {
         return passportWritePermitService.all().stream()
-                .map(one ->
-                        new PermittedFields(one.party(), one.pack(), one.fields(), Optional.of(one.modelsAndLots())))
+                .map(one -> new PermittedFields(
+                        one.party().value(), one.pack(), one.fields(), Optional.of(one.modelsAndLots())))
                 .toList();
     }
 
@@ -54,7 +55,7 @@ public class PassportWritePermitsResource {
     @APIResponse(responseCode = "204", description = "Stored")
     public Response permit(PermittedFields request) {
         List<FieldFault> faults = passportWritePermitService.permit(new PassportWritePermit(
-                request.party(),
+                new PartyId(request.party()),
                 request.pack(),
                 request.fields(),
                 request.modelsAndLots().orElse(false)));

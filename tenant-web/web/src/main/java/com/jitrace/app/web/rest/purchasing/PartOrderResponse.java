@@ -39,9 +39,9 @@ public record PartOrderResponse(
         PartOrder.Key key = order.key();
         return new PartOrderResponse(
                 PartOrderId.of(key),
-                key.party(),
+                key.party().value(),
                 order.partner(),
-                key.product(),
+                key.product().value(),
                 order.part(),
                 key.number(),
                 order.pieces(),

@@ -1,6 +1,8 @@
 package com.jitrace.app.web.rest.purchasing;
 
 import com.jitrace.app.goods.code.BaseUrl;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -121,7 +123,9 @@ public class PartOrdersResource {
     @APIResponseSchema(value = PlacedPartOrder.class, responseCode = "201")
     public Response place(PartOrderRequest request) {
         PartOrder.Key key = new PartOrder.Key(
-                request.party(), request.product(), request.number().strip());
+                new PartyId(request.party()),
+                new ProductId(request.product()),
+                request.number().strip());
         PartOrderService.Outcome outcome = partOrderService.order(key, request.pieces(), day(request.due(), "due"));
         return outcome == PartOrderService.Outcome.DONE
                 ? Response.status(Response.Status.CREATED)

@@ -73,7 +73,7 @@ public record QualityNoticeDetails(
                 notice.state(),
                 notice.isHeld(),
                 notice.about(),
-                notice.fromParty(),
+                notice.fromParty().value(),
                 fault.words(),
                 fault.remedy(),
                 fault.severity(),

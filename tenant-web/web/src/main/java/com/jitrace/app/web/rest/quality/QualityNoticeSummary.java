@@ -31,7 +31,7 @@ public record QualityNoticeSummary(
                 notice.state(),
                 notice.isHeld(),
                 notice.about(),
-                notice.fromParty(),
+                notice.fromParty().value(),
                 fault.words(),
                 fault.remedy(),
                 fault.severity(),

@@ -61,10 +61,10 @@ public class RecalledSalesResource {
         return new RecalledSaleAnswer(
                 sale.recall(),
                 sale.product(),
-                sale.ref(),
+                sale.ref().value(),
                 sale.first(),
                 sale.last(),
-                sale.seller(),
+                sale.seller().value(),
                 sale.day().toString(),
                 sale.region(),
                 sale.city());

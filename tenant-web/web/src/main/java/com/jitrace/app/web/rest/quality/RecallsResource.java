@@ -1,6 +1,7 @@
 package com.jitrace.app.web.rest.quality;
 
 import com.jitrace.app.consumer.message.RecallOwnersReachedService;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.supply.recall.AssemblyRecallService;
@@ -233,7 +234,7 @@ public class RecallsResource {
     }
 
     private List<RecallScope> scopesToRecall(RecallGoodsFields goods) {
-        if (recallService.isAmbiguous(goods.lot().orElse(""), goods.product())) {
+        if (recallService.isAmbiguous(goods.lot().orElse(""), goods.product().map(ProductId::new))) {
             throw new WebApplicationException(RestResponses.refused(
                     "SEVERAL_LOTS",
                     "The number fits several lots",
@@ -245,7 +246,7 @@ public class RecallsResource {
     private List<RecallScope> scopes(RecallGoodsFields goods) {
         return goods.lot()
                 .or(goods::unit)
-                .map(name -> recallService.named(name, goods.product()))
+                .map(name -> recallService.named(name, goods.product().map(ProductId::new)))
                 .orElseGet(() -> List.of(scope(goods)));
     }
 

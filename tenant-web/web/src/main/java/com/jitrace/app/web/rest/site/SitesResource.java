@@ -65,7 +65,7 @@ public class SitesResource {
         static SiteAnswer of(Site site) {
             return new SiteAnswer(
                     site.id(),
-                    site.party(),
+                    site.party().value(),
                     site.kind(),
                     site.name(),
                     site.region(),

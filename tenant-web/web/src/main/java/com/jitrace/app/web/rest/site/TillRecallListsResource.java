@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.site;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -43,7 +44,7 @@ public class TillRecallListsResource {
     @Operation(operationId = "listRecallLists", summary = "Get each brand's signed recall list")
     public List<RecallListAnswer> all() {
         return tillRecallListService.all().stream()
-                .map(one -> new RecallListAnswer(one.brand(), one.list(), one.key(), one.signature()))
+                .map(one -> new RecallListAnswer(one.brand().value(), one.list(), one.key(), one.signature()))
                 .toList();
     }
 
@@ -61,7 +62,7 @@ public class TillRecallListsResource {
             content = @Content(mediaType = "application/octet-stream"))
     public Response filter(@PathParam("brand") String brand) {
         return Response.ok(
-                        tillRecallListService.filter(brand).orElseThrow(RequestValidation::notFound),
+                        tillRecallListService.filter(new PartyId(brand)).orElseThrow(RequestValidation::notFound),
                         "application/octet-stream")
                 .build();
     }

@@ -8,6 +8,7 @@ import com.jitrace.app.goods.transport.TransportQueries;
 import com.jitrace.app.goods.transport.TransportService;
 import com.jitrace.app.goods.transport.Waypoint;
 import com.jitrace.app.goods.transport.WaypointService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Allowed;
 import com.jitrace.app.organisation.account.ApiKeyScope;
 import com.jitrace.app.organisation.account.Role;
@@ -69,7 +70,7 @@ public class TransportsResource {
             Optional<String> trackingNumber,
             Optional<Boolean> byAir) {
         private boolean takes(ShipmentWithoutTransport one) {
-            return to.map(one.receiver()::equals).orElse(true)
+            return to.map(one.receiver().value()::equals).orElse(true)
                     && despatch.map(one.despatch()::equalsIgnoreCase).orElse(true)
                     && shipments.map(ids -> ids.contains(one.id())).orElse(true);
         }
@@ -86,7 +87,7 @@ public class TransportsResource {
         private ForwarderDetails over(Transport present) {
             boolean same = forwarder.isEmpty() && forwarderName.isEmpty();
             return new ForwarderDetails(
-                    same ? present.forwarder() : forwarder.orElse(""),
+                    same ? present.forwarder() : new PartyId(forwarder.orElse("")),
                     same && present.forwarder().isEmpty() ? present.forwarderName() : forwarderName.orElse(""),
                     trackingNumber.orElse(present.trackingNumber()),
                     byAir.orElse(present.byAir()));
@@ -177,7 +178,12 @@ public class TransportsResource {
                 SHIPMENT_ROWS_MAX,
                 offset -> transportService.openShipments().stream().skip(offset).toList(),
                 one -> new OpenShipmentAnswer(
-                        one.id(), one.sender(), one.receiver(), one.despatch(), one.shippedAt(), one.items()));
+                        one.id(),
+                        one.sender().value(),
+                        one.receiver().value(),
+                        one.despatch(),
+                        one.shippedAt(),
+                        one.items()));
     }
 
     @GET
@@ -225,7 +231,7 @@ public class TransportsResource {
         return ListChangeResponse.of(transportService.open(
                 request::takes,
                 new ForwarderDetails(
-                        request.forwarder().orElse(""),
+                        new PartyId(request.forwarder().orElse("")),
                         request.forwarderName().orElse(""),
                         request.trackingNumber().orElse(""),
                         request.byAir().orElse(false))));

@@ -3,17 +3,18 @@ package com.jitrace.app.web.console.form;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
 import org.junit.jupiter.api.Test;
 
 class RangeFormTest {
     private static final int CODES = 500;
 
-    private final RangeForm form = new RangeForm(ref -> ref.equals("7F3KQ") ? CODES : 0);
+    private final RangeForm form = new RangeForm(ref -> ref.value().equals("7F3KQ") ? CODES : 0);
 
     @Test
     void aBatchAloneMeansAllOfIt() {
         form.setBatch(" 7f3kq ");
-        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, CODES - 1));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range(new BatchRef("7F3KQ"), 0, CODES - 1));
     }
 
     @Test
@@ -21,12 +22,12 @@ class RangeFormTest {
         form.setBatch("7F3KQ");
         form.setFirst(1);
         form.setLast(6);
-        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, 5));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range(new BatchRef("7F3KQ"), 0, 5));
         form.setFirst(null);
-        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 0, 5));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range(new BatchRef("7F3KQ"), 0, 5));
         form.setFirst(500);
         form.setLast(null);
-        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range("7F3KQ", 499, 499));
+        assertThat(form.selection()).isEqualTo(new GoodsSelection.Range(new BatchRef("7F3KQ"), 499, 499));
     }
 
     /** The use case refuses it, with the message about the range. */

@@ -2,6 +2,7 @@ package com.jitrace.app.web.console.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.trace.ItemStateCounts.Standing;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
@@ -10,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 class ItemStateWordingTest {
     private static final List<Standing> BATCH = List.of(
-            new Standing("issued", "", "", "", 1400),
-            new Standing("released", "n", "", "DE-HH", 60),
-            new Standing("released", "n", "", "DE-BY", 35),
-            new Standing("sold", "n", "", "DE-HH", 3),
-            new Standing("sold", "n", "", "DE-BY", 2),
-            new Standing("released", "w", "n", "", 1));
+            new Standing("issued", PartyId.NONE, PartyId.NONE, "", 1400),
+            new Standing("released", new PartyId("n"), PartyId.NONE, "DE-HH", 60),
+            new Standing("released", new PartyId("n"), PartyId.NONE, "DE-BY", 35),
+            new Standing("sold", new PartyId("n"), PartyId.NONE, "DE-HH", 3),
+            new Standing("sold", new PartyId("n"), PartyId.NONE, "DE-BY", 2),
+            new Standing("released", new PartyId("w"), new PartyId("n"), "", 1));
 
     @Test
     void everyItemIsCountedWhereItBelongs() {

@@ -6,6 +6,7 @@ import com.jitrace.app.channel.flow.ChannelExportService;
 import com.jitrace.app.channel.flow.ChannelMapFilter;
 import com.jitrace.app.channel.flow.ChannelTableKind;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.monthly.MonthlyPdf;
 import com.jitrace.app.insight.monthly.MonthlyReport;
 import com.jitrace.app.insight.monthly.MonthlyReportService;
@@ -311,7 +312,7 @@ class CityDiversionIT {
     }
 
     private String csv(ChannelTableKind table) {
-        ChannelMapFilter filter = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, product, "", "");
+        ChannelMapFilter filter = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, new ProductId(product), "", "");
         return BRAND.organisation.as(
                 Role.BRAND_USER,
                 () -> APPLICATION.the(ChannelExportService.class).csv(table, filter, Language.CHINESE));

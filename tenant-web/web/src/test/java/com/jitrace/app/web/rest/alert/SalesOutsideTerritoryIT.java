@@ -9,6 +9,7 @@ import com.jitrace.app.goods.custody.VisibleItemService;
 import com.jitrace.app.governance.territory.PartnerTerritory;
 import com.jitrace.app.governance.territory.TerritoryPeriod;
 import com.jitrace.app.governance.territory.TerritoryService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
@@ -127,7 +128,7 @@ class SalesOutsideTerritoryIT {
                 Role.DISTRIBUTOR,
                 () -> APPLICATION
                         .the(TerritoryService.class)
-                        .periods(seller.party)
+                        .periods(new PartyId(seller.party))
                         .orElseThrow());
         assertThat(new PartnerTerritory(periods)
                         .under(

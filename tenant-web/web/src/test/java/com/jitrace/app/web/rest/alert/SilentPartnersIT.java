@@ -14,6 +14,7 @@ import com.jitrace.app.consumer.report.ProblemReportService;
 import com.jitrace.app.consumer.report.ReportedVerdict;
 import com.jitrace.app.consumer.verification.AuthorisedShopFinder;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.numbers.BookGrouping;
 import com.jitrace.app.insight.numbers.GoodsOverviewService;
 import com.jitrace.app.organisation.account.Role;
@@ -266,7 +267,7 @@ class SilentPartnersIT {
                     answered);
             assertThat(problemReportService.find(subject, ((ProblemReportService.Reported) outcome).token()))
                     .map(ProblemReport::productId)
-                    .contains(product);
+                    .contains(new ProductId(product));
         }
         assertThat(only("CONSUMER_REPORT").getString("what"))
                 .isEqualTo("2 reports about goods without a valid code. Places: Poland.");
@@ -344,7 +345,7 @@ class SilentPartnersIT {
                         Role.BRAND_USER,
                         () -> APPLICATION
                                 .the(GoodsOverviewService.class)
-                                .read(new GoodsOverviewService.Cut(30, product, ""), BookGrouping.PLACE))
+                                .read(new GoodsOverviewService.Cut(30, new ProductId(product), ""), BookGrouping.PLACE))
                 .entrySet()
                 .stream()
                 .collect(Collectors.toMap(

@@ -25,6 +25,8 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.lot.MaterialMeasureUnit;
 import com.jitrace.app.goods.media.kind.MediaKind;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.supply.assembly.PublicPartView;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -48,7 +50,7 @@ class DescribedAnswersTest {
     private static final IssuedItem ITEM = new IssuedItem(
             Code.withCheck("ZZZZZ00000000000000"),
             new OrganisationId("0".repeat(32)),
-            "1".repeat(32),
+            new ProductId("1".repeat(32)),
             new Gtin("09506000134352"),
             0,
             1);
@@ -68,7 +70,7 @@ class DescribedAnswersTest {
                         1,
                         ItemExpectedLocation.UNKNOWN),
                 "chain",
-                "party");
+                new PartyId("party"));
         AnswerDescription description = new AnswerDescription(OwnableItemResponse.class)
                 .check(OwnableItemJson.withCode(item, Language.ENGLISH, true, false))
                 .check(OwnableItemJson.ofCertificate(item, Language.ENGLISH, true));
@@ -135,7 +137,8 @@ class DescribedAnswersTest {
     }
 
     private static Verdict.Step step(long leaf, String act) {
-        ItemJourneyStep event = new ItemJourneyStep(new ItemJourneyStep.Id(leaf, 0), ITEM.ref(), 0, 0, act, "party", "")
+        ItemJourneyStep event = new ItemJourneyStep(
+                        new ItemJourneyStep.Id(leaf, 0), ITEM.ref(), 0, 0, act, new PartyId("party"), PartyId.NONE)
                 .of("batch:" + leaf, "", "")
                 .naming("key")
                 .at(new ItemJourneyStep.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);

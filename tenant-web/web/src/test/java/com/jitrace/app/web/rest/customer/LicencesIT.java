@@ -8,6 +8,7 @@ import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.governance.customer.CustomerAccountService;
 import com.jitrace.app.governance.customer.ExpiringLicenceFinder;
 import com.jitrace.app.governance.customer.PendingLicenceRequest;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.suspension.BrandSuspension;
 import com.jitrace.app.organisation.tenancy.UnfinishedWorkTracker;
@@ -54,7 +55,7 @@ class LicencesIT {
         TestBrand brand = TestBrand.licensed("Running low", 21_000, Duration.ofDays(365));
         String product = brand.product("Bottle");
         assertThat(toldAfterUpkeep(brand)).isEmpty();
-        brand.organisation.codes(product, 20_000);
+        brand.organisation.codes(new ProductId(product), 20_000);
         toldAfterUpkeep(brand);
         assertThat(toldAfterUpkeep(brand)).containsExactly("licence.few-codes 1,000");
         assertThat(brand.user.read("licence").getInt("codesLeft")).isEqualTo(1_000);

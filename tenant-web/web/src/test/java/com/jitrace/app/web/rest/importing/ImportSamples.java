@@ -13,6 +13,7 @@ import com.jitrace.app.goods.packing.PackingLineImporter;
 import com.jitrace.app.goods.printing.CodeOrderImporter;
 import com.jitrace.app.goods.printing.WastedLabelImporter;
 import com.jitrace.app.governance.tier.PartnerImporter;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.importing.ImportOptions;
 import com.jitrace.app.organisation.site.SiteImporter;
@@ -107,7 +108,7 @@ final class ImportSamples {
                     case AttachmentImporter.KIND ->
                         ofItems(
                                 issued(),
-                                AttachmentImporter.options("", "certificate")
+                                AttachmentImporter.options(PartyId.NONE, "certificate")
                                         .with(
                                                 UploadedZip.OPTION,
                                                 SampleFiles.archive(
@@ -173,7 +174,7 @@ final class ImportSamples {
     private static ImportSample sheet(TestFoundry foundry) {
         return ImportSample.of(
                 BRAND,
-                SupplierSheetImporter.options(foundry.party(), foundry.part()),
+                SupplierSheetImporter.options(new PartyId(foundry.party()), foundry.part()),
                 "serial,heat,wall [mm]",
                 "G7Q2M9,H100,12",
                 "0048815,0004711,12.5");

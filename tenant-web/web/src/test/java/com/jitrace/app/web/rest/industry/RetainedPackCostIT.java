@@ -9,6 +9,8 @@ import com.jitrace.app.goods.movement.command.SellGoodsCommand;
 import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
@@ -42,10 +44,10 @@ class RetainedPackCostIT {
         List<Long> counts = List.of();
         for (int item = 0; item < 2; item++) {
             brand.user.record("sales", bells.items(item, item).in("DE-HH"));
-            GoodsSelection goods = new GoodsSelection.Range(bells.ref(), 3, 3);
+            GoodsSelection goods = new GoodsSelection.Range(new BatchRef(bells.ref()), 3, 3);
             counts = List.of(
                     check(brand, new SellGoodsCommand(goods, HAMBURG)),
-                    check(brand, new ShipGoodsCommand(goods, shop, Optional.of(HAMBURG))),
+                    check(brand, new ShipGoodsCommand(goods, new PartyId(shop), Optional.of(HAMBURG))),
                     APPLICATION
                             .count(() -> APPLICATION.the(VerdictService.class).verify(bells.code(3)))
                             .statements());

@@ -9,6 +9,7 @@ import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -211,7 +212,7 @@ class ChannelsIT {
     }
 
     private static String party(TestPartner partner) {
-        return partner.organisation.party(BRAND.organisation);
+        return partner.organisation.party(BRAND.organisation).value();
     }
 
     /** These fields of each row, separated by spaces. */
@@ -224,7 +225,7 @@ class ChannelsIT {
     }
 
     private static List<String> csv(ChannelTableKind table, Language language) {
-        ChannelMapFilter all = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, "", "", "");
+        ChannelMapFilter all = new ChannelMapFilter(ChannelMapFilter.USUAL_DAYS, ProductId.NONE, "", "");
         return BRAND.organisation
                 .as(
                         Role.BRAND_USER,

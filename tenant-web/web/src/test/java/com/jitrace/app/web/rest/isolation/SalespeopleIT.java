@@ -3,6 +3,7 @@ package com.jitrace.app.web.rest.isolation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.channel.alert.AlertQueries;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.insight.salesperson.DealerTrade;
 import com.jitrace.app.insight.salesperson.OwnDealerService;
 import com.jitrace.app.organisation.account.AccountService;
@@ -264,16 +265,17 @@ class SalespeopleIT {
         SignedInUser anna = invite("anna", "Anna", Role.SALESPERSON);
         twoDealersWithGoods();
 
-        DealerTrade all = APPLICATION.as(anna, () -> ownDealerService.trade(30, ""));
+        DealerTrade all = APPLICATION.as(anna, () -> ownDealerService.trade(30, PartyId.NONE));
 
         assertThat(all.dealers())
                 .map(dealer -> dealer.entry().name() + " " + dealer.measures().shipped())
                 .containsExactly("Own Trading 3");
         assertThat(all.days()).map(day -> day.measures().shipped()).containsExactly(3L);
-        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(365, ""))).isEqualTo(all);
-        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("O-1"))))
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(365, PartyId.NONE)))
                 .isEqualTo(all);
-        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, party("Q-1"))))
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, new PartyId(party("O-1")))))
+                .isEqualTo(all);
+        assertThat(APPLICATION.as(anna, () -> ownDealerService.trade(30, new PartyId(party("Q-1")))))
                 .isEqualTo(new DealerTrade(List.of(), List.of()));
     }
 
@@ -325,7 +327,7 @@ class SalespeopleIT {
     }
 
     private String party(String number) {
-        return dealer(number).party();
+        return dealer(number).party().value();
     }
 
     private void assign(String number, String salesperson) {

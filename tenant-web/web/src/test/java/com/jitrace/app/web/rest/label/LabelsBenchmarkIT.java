@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.job.JobService;
 import com.jitrace.app.testing.TestApplication;
@@ -35,7 +36,7 @@ class LabelsBenchmarkIT {
     @Test
     void aMillionLabelsAsZplAndATenthAsPdf() throws IOException {
         TestBrand brand = TestBrand.licensed("Large estate", CODES, Duration.ofDays(30));
-        String ref = brand.organisation.codes(brand.product("青山陈酿 Reserve"), CODES);
+        String ref = brand.organisation.codes(new ProductId(brand.product("青山陈酿 Reserve")), CODES);
         String design = brand.user
                 .post(
                         "label-designs",

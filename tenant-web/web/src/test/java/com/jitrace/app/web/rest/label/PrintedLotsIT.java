@@ -3,6 +3,9 @@ package com.jitrace.app.web.rest.label;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsNameQueries;
 import com.jitrace.app.insight.stock.PrintedLotNumberLookup;
 import com.jitrace.app.organisation.account.Role;
@@ -132,8 +135,13 @@ class PrintedLotsIT {
                 () -> APPLICATION
                         .the(PrintedLotNumberLookup.class)
                         .among(
-                                List.of(new GoodsSumKey(tea.ref(), BRAND.party, "", "", "released")),
-                                APPLICATION.the(GoodsNameQueries.class).products(List.of(tea.ref()))));
+                                List.of(new GoodsSumKey(
+                                        new BatchRef(tea.ref()),
+                                        new PartyId(BRAND.party),
+                                        PartyId.NONE,
+                                        "",
+                                        "released")),
+                                APPLICATION.the(GoodsNameQueries.class).products(List.of(new BatchRef(tea.ref())))));
 
         assertThat(lots.values()).containsExactly(Set.of("A", PrintedLotNumberLookup.NO_LOT));
     }
@@ -149,7 +157,7 @@ class PrintedLotsIT {
                                 BRAND.organisation.id(),
                                 () -> APPLICATION
                                         .the(LotRepository.class)
-                                        .of(tea.product())
+                                        .of(new ProductId(tea.product()))
                                         .getFirst()
                                         .id()));
 

@@ -122,7 +122,7 @@ class BoughtPartsIT {
         PUMPS.admin
                 .post(
                         "holds",
-                        Body.of("batch", motor.ref())
+                        Body.of("batch", motor.ref().value())
                                 .and("first", motor.first())
                                 .and("last", motor.last())
                                 .and("reason", "We look"))

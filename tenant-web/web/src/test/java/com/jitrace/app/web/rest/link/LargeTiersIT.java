@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.text.ItemNumberRange;
@@ -56,7 +57,7 @@ class LargeTiersIT {
     }
 
     /** Neighbouring parts go into items far apart. */
-    private static Batch buildIn(SupplyLine line, String parts) {
+    private static Batch buildIn(SupplyLine line, BatchRef parts) {
         Batch wholes = line.wholes(ITEMS);
         List<List<Object>> rows = LongStream.range(0, ITEMS)
                 .mapToObj(part -> List.<Object>of(

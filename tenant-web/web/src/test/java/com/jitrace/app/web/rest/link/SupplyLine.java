@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.goods.code.CodeLookup;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.testing.TestOrganisation;
@@ -43,7 +45,7 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
                 .noneMatch(one -> one.getString("brand").equals(customer.organisation.name()))) {
             admit(customer, supplier, "SUPPLIER");
         }
-        return wantedBy(customer, gtin, supplier.party(customer.organisation), sender);
+        return wantedBy(customer, gtin, supplier.party(customer.organisation).value(), sender);
     }
 
     /** The same for a supplier that has this party already. */
@@ -88,7 +90,7 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
     public JsonObject consent(TestBrand maker, String gtin) {
         String supplier = APPLICATION
                 .the(OrganisationDirectory.class)
-                .partyById(party)
+                .partyById(new PartyId(party))
                 .flatMap(one -> APPLICATION.the(OrganisationDirectory.class).find(one.organisation()))
                 .orElseThrow()
                 .name();
@@ -167,7 +169,7 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
         IssuedItem item = lookup.read(customer.organisation.id(), code)
                 .flatMap(lookup::locate)
                 .orElseThrow();
-        assertThat(item.productId()).isEqualTo(part);
+        assertThat(item.productId().value()).isEqualTo(part);
         return item.ref() + "/" + item.index();
     }
 
@@ -187,8 +189,8 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
 
     Set<String> held() {
         return customer.admin.list("holds").stream()
-                .flatMap(hold ->
-                        each(new ItemNumberRange(hold.getString("target"), hold.getInt("first"), hold.getInt("last"))))
+                .flatMap(hold -> each(new ItemNumberRange(
+                        new BatchRef(hold.getString("target")), hold.getInt("first"), hold.getInt("last"))))
                 .collect(Collectors.toSet());
     }
 
@@ -201,7 +203,7 @@ public record SupplyLine(ApiClient sender, TestBrand customer, String party, Str
         return APPLICATION
                 .the(CodeLookup.class)
                 .findBatch(items.ref())
-                .filter(batch -> batch.productId().equals(part))
+                .filter(batch -> batch.productId().value().equals(part))
                 .stream()
                 .flatMap(batch -> IntStream.rangeClosed(items.first(), items.last())
                         .mapToObj(index -> items.ref() + "/" + index));

@@ -214,8 +214,11 @@ final class Audit {
         for (RecallImpact page : lists.recallPages(life.reason(recall.turn()))) {
             page.held().forEach((id, count) -> add(shown, count, "at " + company.party(id)));
             page.shipped()
-                    .forEach((leg, count) ->
-                            add(shown, count, "from " + company.party(leg.from()) + " to " + company.party(leg.to())));
+                    .forEach((leg, count) -> add(
+                            shown,
+                            count,
+                            "from " + company.party(leg.from().value()) + " to "
+                                    + company.party(leg.to().value())));
             add(shown, page.soldItems(), "SOLD");
             add(shown, page.builtIn(), "BUILT_IN");
             add(shown, page.notReleased() + page.cancelled(), "not on the market");

@@ -11,6 +11,7 @@ import com.jitrace.app.goods.movement.command.ShipGoodsCommand;
 import com.jitrace.app.goods.outcome.RecordingResult;
 import com.jitrace.app.goods.recording.PlaceInput;
 import com.jitrace.app.goods.selection.GoodsSelection;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.rest.route.StoryStep;
 import com.jitrace.app.web.testing.ApiClient;
@@ -109,7 +110,7 @@ record MovementDoors(Life life, Step step, Errand errand) {
         return switch (told.kind()) {
             case RELEASE -> new ReleaseGoodsCommand(goods, other, where);
             case PACK -> new PackGoodsCommand(goods, Optional.empty(), other, where);
-            case SHIP -> new ShipGoodsCommand(goods, told.other(), where);
+            case SHIP -> new ShipGoodsCommand(goods, new PartyId(told.other()), where);
             case RECEIVE -> new ReceiveGoodsCommand(goods, where);
             case SELL -> new SellGoodsCommand(goods, where.orElseThrow());
             case RETURN -> new ReturnGoodsCommand(goods, where);

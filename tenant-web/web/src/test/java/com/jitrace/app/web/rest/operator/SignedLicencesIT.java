@@ -2,6 +2,7 @@ package com.jitrace.app.web.rest.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.TestApplication;
@@ -73,7 +74,7 @@ class SignedLicencesIT {
     void anOrderBeyondTheLicenceIsRefusedByTheChain() {
         String product = BRAND.product("Scarce wine");
         change(BRAND.organisation, Sql.of("UPDATE rm_licence SET granted = granted + 1000"));
-        JsonObject batch = BRAND.admin.read("batches/" + BRAND.organisation.codes(product, 100));
+        JsonObject batch = BRAND.admin.read("batches/" + BRAND.organisation.codes(new ProductId(product), 100));
         assertThat(BRAND.admin.read("submissions/" + batch.get("submission")).getString("reason", ""))
                 .isEqualTo("LICENCE_EXCEEDED");
     }

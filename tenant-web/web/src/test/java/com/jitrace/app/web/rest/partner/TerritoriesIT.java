@@ -7,6 +7,8 @@ import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.goods.arrival.DeliveryConfirmationService;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.AccountService;
 import com.jitrace.app.organisation.account.InvitationService;
 import com.jitrace.app.organisation.account.Role;
@@ -217,7 +219,7 @@ class TerritoriesIT {
         pass(Duration.ofMinutes(1));
         BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(DeliveryConfirmationService.class).confirm(party, ""));
+                () -> APPLICATION.the(DeliveryConfirmationService.class).confirm(new PartyId(party), BatchRef.NONE));
         hideTerritories(true);
 
         assertThat(fitting(0, "CN-SC")).isEmpty();

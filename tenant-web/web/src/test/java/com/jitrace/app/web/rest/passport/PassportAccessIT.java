@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.extension.PassportValues;
 import com.jitrace.app.goods.code.Code;
+import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.OrganisationCloser;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -64,7 +65,7 @@ class PassportAccessIT {
                         MAKER.brand().organisation.id(),
                         () -> APPLICATION
                                 .the(PassportValues.class)
-                                .individual("battery", batch.ref(), 0, 0)
+                                .individual("battery", new BatchRef(batch.ref()), 0, 0)
                                 .getOrDefault(0, Map.of()));
         assertThat(ofPacks.keySet())
                 .containsExactlyInAnyOrderElementsOf(values.keySet().stream()

@@ -323,7 +323,8 @@ class ComplaintsIT {
         enterCells(cellCount);
         for (String number : List.of(lot, lot + "B")) {
             ItemNumberRange some = origin(number).items().getFirst();
-            BRAND.user.record("receipts", new Batch(some.ref(), "", "", List.of()).items(some.first(), some.last()));
+            BRAND.user.record(
+                    "receipts", new Batch(some.ref().value(), "", "", List.of()).items(some.first(), some.last()));
         }
         Body line = Body.of("part", cells.part()).and("quantity", 4).and("tracing", "LOT");
         BRAND.admin

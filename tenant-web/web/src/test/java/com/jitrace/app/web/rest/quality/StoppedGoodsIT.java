@@ -6,6 +6,8 @@ import com.jitrace.app.channel.detection.ShipmentAlertListener;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.goods.lot.LotRepository;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.StoppedCountService;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.tenancy.Databases;
@@ -100,7 +102,7 @@ class StoppedGoodsIT {
                 Role.DISTRIBUTOR,
                 () -> IntStream.range(0, 3)
                         .mapToObj(index ->
-                                APPLICATION.the(StoppedCountService.class).isHeld(juice.ref(), index))
+                                APPLICATION.the(StoppedCountService.class).isHeld(new BatchRef(juice.ref()), index))
                         .toList());
     }
 
@@ -247,7 +249,7 @@ class StoppedGoodsIT {
                         BRAND.organisation.id(),
                         () -> APPLICATION
                                 .the(LotRepository.class)
-                                .of(juice.product())
+                                .of(new ProductId(juice.product()))
                                 .getFirst()
                                 .id());
     }

@@ -5,6 +5,7 @@ import static com.jitrace.app.web.rest.transport.TestTransport.drive;
 import static com.jitrace.app.web.rest.transport.TestTransport.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.credential.SecretTokens;
@@ -278,7 +279,7 @@ class TransportsIT {
                 .end(
                         APPLICATION
                                 .the(OrganisationDirectory.class)
-                                .partyById(former.party)
+                                .partyById(new PartyId(former.party))
                                 .orElseThrow(),
                         true);
 

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.goods.custody.VisibleItemService;
+import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
@@ -56,7 +59,7 @@ class DealersFiguresIT {
                         () -> APPLICATION.the(VisibleItemService.class).find(bottles.code(1))))
                 .map(item -> item.state().custodian())
                 .as("the seller on the item's page")
-                .contains(ANNA);
+                .contains(new PartyId(ANNA));
         JsonObject reach = BRAND.admin
                 .post("recalls/simulations", Body.of("product", product))
                 .expect(200)
@@ -80,7 +83,7 @@ class DealersFiguresIT {
 
         BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(OpenedItemSettingService.class).withdraw(bottles.ref(), 0));
+                () -> APPLICATION.the(OpenedItemSettingService.class).withdraw(new BatchRef(bottles.ref()), 0));
         APPLICATION.settleAndPublish();
         assertThat(figures("holder"))
                 .containsExactly("Anna: shipped 12, passedOn 11, sold 1, opened 1", "Bert: shipped 11, unsold 11");
@@ -193,9 +196,11 @@ class DealersFiguresIT {
                 Role.BRAND_USER,
                 () -> APPLICATION
                         .the(GoodsListQueries.class)
-                        .page(new GoodsFilter(text, "", "", "", GoodsFilter.Stage.CURRENT), 1)
+                        .page(new GoodsFilter(text, ProductId.NONE, "", "", GoodsFilter.Stage.CURRENT), 1)
                         .rows());
-        assertThat(found.apply("LEDGER-7")).map(row -> row.group().ref()).containsExactly(dated.ref());
+        assertThat(found.apply("LEDGER-7"))
+                .map(row -> row.group().ref().value())
+                .containsExactly(dated.ref());
         assertThat(found.apply(bottles.ref())).map(GoodsRow::opened).containsExactly(1);
     }
 
@@ -214,7 +219,7 @@ class DealersFiguresIT {
         APPLICATION.clock().move(Duration.ofSeconds(30));
         BRAND.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, true));
+                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(new ProductId(product), true));
         new CountyBuyers(BRAND).checkAndOpen(bottles, bottle, "CN-4405", "CN-440514");
         APPLICATION.settleAndPublish();
     }

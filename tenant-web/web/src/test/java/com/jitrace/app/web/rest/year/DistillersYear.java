@@ -4,6 +4,8 @@ import com.jitrace.app.consumer.hiddencode.OpenedItemSettingService;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
+import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.account.Role;
 import com.jitrace.app.organisation.partner.PartnerDirectoryEntry;
 import com.jitrace.app.organisation.partner.PartnerLookup;
@@ -87,7 +89,7 @@ final class DistillersYear {
         products.add(product);
         brand.organisation.as(
                 Role.BRAND_ADMIN,
-                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(product, true));
+                () -> APPLICATION.the(OpenedItemSettingService.class).setWatched(new ProductId(product), true));
         if (price > 0) {
             brand.admin
                     .post(
@@ -118,11 +120,11 @@ final class DistillersYear {
                         Stream.concat(Stream.of("经销商名称,销售区域"), rows).toArray(String[]::new))
                 .expect(200);
         APPLICATION.settleAndPublish();
-        Map<String, String> parties = APPLICATION.the(PartnerLookup.class).all(brand.organisation.id()).stream()
+        Map<String, PartyId> parties = APPLICATION.the(PartnerLookup.class).all(brand.organisation.id()).stream()
                 .collect(Collectors.toMap(PartnerDirectoryEntry::name, PartnerDirectoryEntry::party));
         return planned.stream()
                 .map(one -> new Dealer(
-                        Objects.requireNonNull(parties.get(one.name())),
+                        Objects.requireNonNull(parties.get(one.name())).value(),
                         one.name(),
                         one.city(),
                         one.county(),

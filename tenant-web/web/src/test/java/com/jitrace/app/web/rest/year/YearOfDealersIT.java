@@ -104,7 +104,7 @@ class YearOfDealersIT {
                 .isEqualTo(year.ledger.bottles.stream()
                         .filter(DealerLedger.Bottle::isInStock)
                         .count());
-        assertThat(summary.worst().getFirst().party())
+        assertThat(summary.worst().getFirst().party().value())
                 .as("the dealer that sells in the next county")
                 .isEqualTo(year.diverter().party());
         assertThat(year.brand.user.list("alerts"))

@@ -1,0 +1,8 @@
+/**
+ * The ids of parties, products and batches. They often stand side by side in a call, so each has a type of its own and the compiler finds a
+ * mix-up.
+ */
+@NullMarked
+package com.jitrace.app.identifier;
+
+import org.jspecify.annotations.NullMarked;
