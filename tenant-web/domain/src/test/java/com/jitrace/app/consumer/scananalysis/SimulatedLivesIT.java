@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs simulated lives of honest items, copied codes and diverted lots against the product's own devices, score and rule for lots, and prints the
  * figures of docs/protect/alerts.md. {@code -Dseed} gives other lives.
  */
+@Tag("deep-app")
 class SimulatedLivesIT {
     private static final int HONEST_ITEMS = TestSize.of("lives.items", 1_000_000, 20_000);
     private static final int COPIED_CODES = TestSize.of("lives.codes", 10_000, 400);

@@ -18,8 +18,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("deep-app")
 class VendorSignOnIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestOrganisation BRAND = TestOrganisation.brand(APPLICATION, "Vendors");

@@ -31,11 +31,13 @@ import org.hibernate.Session;
 import org.hibernate.exception.JDBCConnectionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The application on two real database servers. Nothing tells it of a move, so it is always a web node with an outdated placement. */
+@Tag("deep-databases")
 class SeveralServersIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int WRITERS = 3;

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Test;
  * several assets becomes a counted lot, and every relation is projected and then queried in both directions. In the example some assemblies are in
  * several others, which the ledger would refuse, so the test begins at the projection.
  */
+@Tag("deep-databases")
 class CatenaVehiclesIT {
     private static final Path DATA = OutsideData.path(
                     "conformance/eclipse-tractusx+item-relationship-service/local/testing/testdata")
