@@ -124,6 +124,10 @@ class AuditorTest {
                         "held",
                         "scopes",
                         "ofItems",
+                        "items",
+                        "checks",
+                        "territory",
+                        "countNotReceived",
                         "label",
                         "has",
                         "lambda")
