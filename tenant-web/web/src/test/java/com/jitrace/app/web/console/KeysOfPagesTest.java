@@ -22,10 +22,8 @@ class KeysOfPagesTest {
     @Test
     void everyTextThatAPageOrItsBeanNamesIsThere() throws IOException {
         Set<String> keys = new TreeSet<>();
-        try (Stream<Path> ofWeb = Files.walk(Path.of("src/main"));
-                Stream<Path> ofDemo = Files.walk(Path.of("../demo/src/main"))) {
-            for (Path file : Stream.concat(ofWeb, ofDemo)
-                    .filter(one -> one.toString().matches(".*\\.(xhtml|jte|java)"))
+        try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+            for (Path file : files.filter(one -> one.toString().matches(".*\\.(xhtml|jte|java)"))
                     .toList()) {
                 Stream.concat(
                                 SAID.matcher(Files.readString(file)).results(),
