@@ -65,7 +65,7 @@ public class SerialAdoptionQueries {
     /** Whether the items of this batch have adopted serials. */
     public boolean has(BatchRef ref) {
         return unitOfWork
-                .inTransaction(() -> serialAdoptionRepository.find(new BatchRef(Sql.ascii(ref))))
+                .inTransaction(() -> serialAdoptionRepository.find(ref))
                 .isPresent();
     }
 }

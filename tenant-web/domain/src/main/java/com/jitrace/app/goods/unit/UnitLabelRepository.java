@@ -178,7 +178,7 @@ public class UnitLabelRepository {
         return Sql.of(
                         "SELECT u.id FROM (?) u JOIN unit_label l ON l.unit_id = u.id WHERE l.sscc IS NOT NULL AND EXISTS (SELECT 1 FROM code_batch WHERE ref = ?)"
                                 + " ORDER BY l.sscc, u.id",
-                        UnitStockQueries.withItemsOf(new BatchRef(Sql.ascii(ref))),
+                        UnitStockQueries.withItemsOf(ref),
                         ref)
                 .texts(session);
     }

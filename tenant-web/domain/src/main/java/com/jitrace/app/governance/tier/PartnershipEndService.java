@@ -58,9 +58,9 @@ public class PartnershipEndService {
     /**
      * It can be repeated, for stock that was left or has come in since.
      *
-     * @param stockTo for a brand: its own party, or that of the partner who gets the stock; "" leaves it where it is
+     * @param stockTo for a brand: its own party, or that of the partner who gets the stock; {@link PartyId#NONE} leaves it where it is
      */
-    public RecordingResult end(PartyId party, String stockTo) {
+    public RecordingResult end(PartyId party, PartyId stockTo) {
         SignedInUser admin = teamService.leader();
         List<PartnerTreeService.TierRow> rows = concerned(party);
         Set<PartyId> parties =
@@ -68,14 +68,14 @@ public class PartnershipEndService {
         if (rows.isEmpty()
                 || !(stockTo.isEmpty()
                         || (rows.getFirst().ofOwnBrand()
-                                && canReceive(new PartyId(stockTo), authorisationRevoker.ownParty(party), parties)))) {
+                                && canReceive(stockTo, authorisationRevoker.ownParty(party), parties)))) {
             return new RecordingResult.NotRecorded(
                     List.of(new MovementRefusal("", rows.isEmpty() ? "tiers.unknown" : "tiers.receiver-bad")));
         }
         // the stock first: when it cannot go there, nothing has changed yet
         RecordingResult stock = stockTo.isEmpty()
                 ? new RecordingResult.Waiting(List.of(), 0)
-                : goodsReclaimService.reclaim(parties, new PartyId(stockTo));
+                : goodsReclaimService.reclaim(parties, stockTo);
         if (!(stock instanceof RecordingResult.Waiting moved)) {
             return stock;
         }
@@ -92,8 +92,8 @@ public class PartnershipEndService {
     }
 
     /** Of the first partners that a search finds, those that can take over the stock of one that ends. */
-    public List<PartnerLookup.Addressee> receivers(String ending, String text, int countMax) {
-        List<PartnerTreeService.TierRow> concerned = concerned(new PartyId(ending));
+    public List<PartnerLookup.Addressee> receivers(PartyId ending, String text, int countMax) {
+        List<PartnerTreeService.TierRow> concerned = concerned(ending);
         return partnerTreeService.page(new ListQuery(text, "", false, 1, countMax + concerned.size())).rows().stream()
                 .filter(row -> row.ofOwnBrand() && row.isAuthorised() && !concerned.contains(row))
                 .map(row -> new PartnerLookup.Addressee(

@@ -166,7 +166,7 @@ public class GoodsListQueries {
                 : arrivals();
         List<PartyId> holders = filter.holder().equals(GoodsFilter.SELF)
                 ? goodsNameQueries.ownParties()
-                : List.of(new PartyId(Sql.ascii(filter.holder())));
+                : List.of(new PartyId(filter.holder()));
         return Sql.of(
                         "? AND ? AND ?",
                         stage(filter, arrivals),

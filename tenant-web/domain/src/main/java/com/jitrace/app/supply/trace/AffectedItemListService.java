@@ -103,7 +103,8 @@ public class AffectedItemListService {
                 .find(batch.brand(), batch.productId())
                 .orElseThrow()
                 .name();
-        Map<String, String> names = new HashMap<>(Map.of("", ""));
+        Map<String, String> lotNumbers = new HashMap<>(Map.of("", ""));
+        Map<PartyId, String> partyNames = new HashMap<>(Map.of(PartyId.NONE, ""));
         for (int from = items.nextSetBit(0); from >= 0; from = items.nextSetBit(from + ITEMS_PER_QUERY_MAX)) {
             Map<Integer, ProductDelivery> deliveries = deliveries(batch.ref(), items, from);
             for (ItemStateRun run : visibleRuns(batch.ref(), from, from + ITEMS_PER_QUERY_MAX - 1)) {
@@ -118,12 +119,10 @@ public class AffectedItemListService {
                             String.valueOf(index + 1),
                             batch.gtin().value(),
                             product,
-                            names.computeIfAbsent(state.lot(), this::label),
+                            lotNumbers.computeIfAbsent(state.lot(), this::label),
                             state.status(),
-                            names.computeIfAbsent(
-                                    state.custodian().value(), party -> partyNameLookup.of(new PartyId(party))),
-                            names.computeIfAbsent(
-                                    state.addressee().value(), party -> partyNameLookup.of(new PartyId(party))),
+                            partyNames.computeIfAbsent(state.custodian(), partyNameLookup::of),
+                            partyNames.computeIfAbsent(state.addressee(), partyNameLookup::of),
                             state.status().equals(ItemState.SOLD) ? state.region() : state.place(),
                             delivery.customer(),
                             delivery.order(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.media.MediaUploadService;
 import com.jitrace.app.governance.AuthorisationService;
 import com.jitrace.app.governance.tier.PartnershipEndService;
+import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.supply.specification.Specification;
 import com.jitrace.app.supply.specification.SpecificationDocument;
 import com.jitrace.app.testing.TestWorks;
@@ -33,7 +34,7 @@ class DismissedSupplierTest {
         if (partnershipEnds) {
             works.admin(
                     PartnershipEndService.class,
-                    partnershipEndService -> partnershipEndService.end(works.supplierParty, ""));
+                    partnershipEndService -> partnershipEndService.end(works.supplierParty, PartyId.NONE));
         } else {
             works.admin(
                     AuthorisationService.class,

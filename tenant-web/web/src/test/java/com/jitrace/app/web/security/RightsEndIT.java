@@ -170,7 +170,9 @@ class RightsEndIT {
                 "partnership ended",
                 () -> brand.organisation.as(
                         Role.BRAND_ADMIN,
-                        () -> APPLICATION.the(PartnershipEndService.class).end(new PartyId(partner.party), "")));
+                        () -> APPLICATION
+                                .the(PartnershipEndService.class)
+                                .end(new PartyId(partner.party), PartyId.NONE)));
         endings.forEach((name, ending) -> {
             partner.authorise(TestPartner.scope("receive", "sell"));
             Batch goods = brand.released(brand.product(name), 2);

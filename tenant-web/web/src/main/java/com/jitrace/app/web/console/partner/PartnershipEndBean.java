@@ -51,7 +51,7 @@ public class PartnershipEndBean {
     /** The partner, and those below it. */
     public List<PartnerTreeService.TierRow> concerned() {
         if (concerned == null) {
-            concerned = partnershipEndService.concerned(new PartyId(pageAddress.text("partner")));
+            concerned = partnershipEndService.concerned(partner());
         }
         return concerned;
     }
@@ -67,9 +67,7 @@ public class PartnershipEndBean {
     }
 
     public String ownParty() {
-        return partnershipEndService
-                .ownParty(new PartyId(pageAddress.text("partner")))
-                .value();
+        return partnershipEndService.ownParty(partner()).value();
     }
 
     /** Who can get the stock: the brand, or a partner that is authorised. */
@@ -82,7 +80,7 @@ public class PartnershipEndBean {
                 found.put(ownParty(), consolePageContext.say("tiers.to-us"));
             }
             partnershipEndService
-                    .receivers(pageAddress.text("partner"), typed, countMax)
+                    .receivers(partner(), typed, countMax)
                     .forEach(one ->
                             found.put(one.party().value(), consolePageContext.say("tiers.to-partner", one.label())));
             return found;
@@ -93,8 +91,11 @@ public class PartnershipEndBean {
         if (concerned().isEmpty() || !concerned().getFirst().name().equalsIgnoreCase(typed.strip())) {
             return consolePageContext.refuseAt("typed", consolePageContext.say("tiers.not-confirmed"));
         }
-        return movementResultMessages.tell(
-                "partners", "end", partnershipEndService.end(new PartyId(pageAddress.text("partner")), to));
+        return movementResultMessages.tell("partners", "end", partnershipEndService.end(partner(), new PartyId(to)));
+    }
+
+    private PartyId partner() {
+        return new PartyId(pageAddress.text("partner"));
     }
 
     public String getTyped() {

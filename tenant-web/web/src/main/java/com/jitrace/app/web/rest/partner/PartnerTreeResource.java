@@ -243,8 +243,8 @@ public class PartnerTreeResource {
         if (partnershipEndService.concerned(new PartyId(party)).isEmpty()) {
             throw RequestValidation.notFound();
         }
-        RecordingResult ended =
-                partnershipEndService.end(new PartyId(party), request.stockTo().orElse(""));
+        RecordingResult ended = partnershipEndService.end(
+                new PartyId(party), request.stockTo().map(PartyId::new).orElse(PartyId.NONE));
         return ended instanceof RecordingResult.Waiting waiting
                         && waiting.outboxIds().isEmpty()
                 ? Response.accepted(new SubmissionAccepted(List.of(), Optional.of(0), Optional.empty()))
