@@ -76,7 +76,7 @@ public class GatesPage {
             site = view.gate().site();
             sampling = view.gate().sampling().plan().name();
             n = Math.max(1, view.gate().sampling().n());
-            products = view.products().toArray(String[]::new);
+            products = view.products().stream().map(ProductId::value).toArray(String[]::new);
         });
     }
 
