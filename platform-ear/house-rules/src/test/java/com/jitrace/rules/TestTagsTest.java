@@ -22,7 +22,7 @@ class TestTagsTest {
             "tenant-web/web");
     private static final Pattern TAGS_IN_A_ROW = Pattern.compile("(@Tag\\(\"[^\"]*\"\\)\\s*)+");
     private static final Pattern TAG_OF_A_RUN = Pattern.compile(
-            "\"(always|everyday|benchmark|guide-pictures|deep-(chain|installation|databases|connectors|app))\"");
+            "\"(always|everyday|benchmark|guide-pictures|deep-(chain|installation|databases|connectors|rest|app))\"");
 
     @Test
     void theTagsOfEachIntegrationTestNameARun() throws IOException {

@@ -31,11 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /** Each EPCIS document of the conformance data is captured and comes back equal, or is refused with its rule. */
+@Tag("deep-rest")
 class EpcisConformanceIT {
     private static final Path FOLDER = OutsideData.path("conformance");
     private static final Pattern DOCUMENT = Pattern.compile(

@@ -23,9 +23,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A capture is killed before and after each of its commits, and sent a second time. */
+@Tag("deep-rest")
 class EpcisKillsIT {
     /** Accepting, planning, three waves that are sent and settled, storing, and the commitment twice. */
     private static final int PLACES = 22;

@@ -35,12 +35,14 @@ import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries, the console's records as events, subscriptions, and who may have them. */
+@Tag("deep-rest")
 class EpcisQueriesIT {
     private static final TestBrand BRAND = TestBrand.fresh("Asked");
     private static final ApiClient ADMIN = BRAND.admin;

@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of lines and contract packers, also with serials of their own. */
+@Tag("deep-rest")
 class PackersFilesIT extends TabletTrade {
     private static String sgtin(String gtin, int indicator, String serial) {
         return "urn:epc:id:sgtin:" + gtin.substring(1, 8) + "." + indicator + gtin.substring(8, 13) + "." + serial;

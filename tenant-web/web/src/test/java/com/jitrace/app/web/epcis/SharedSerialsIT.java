@@ -11,11 +11,13 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestPartner;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A distributor's scans of serials that another brand has adopted too, and what a brand keeps after its offer was declined. */
+@Tag("deep-rest")
 class SharedSerialsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Honest");

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bottles go to a silent dealer for Shantou. Drinkers open them, and strangers meet them again. */
+@Tag("deep-rest")
 class OpenedBottlesIT {
 
     private static final TestApplication APPLICATION = TestApplication.running();

@@ -13,9 +13,11 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cars are built from wheels and counted screws: the bill of material, refusals, rework, traces in both directions, and a recall by lot. */
+@Tag("deep-rest")
 class AssembliesIT {
     private static final TestBrand BRAND = TestBrand.shared();
     private static final ApiClient MAKER = BRAND.admin;

@@ -27,9 +27,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pump maker that takes no casting without its certificate, and two foundries. */
+@Tag("deep-rest")
 class AttachmentsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Pumps");

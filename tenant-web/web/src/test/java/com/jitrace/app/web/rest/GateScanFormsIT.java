@@ -6,9 +6,11 @@ import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The forms of scans and of their answers, on which devices at gates rely. */
+@Tag("deep-rest")
 class GateScanFormsIT {
     private static final TestBrand BRAND = TestBrand.shared();
 

@@ -24,9 +24,11 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends deep nesting, huge lists and huge texts to each operation of the OpenAPI description that takes a body. */
+@Tag("deep-rest")
 class OversizedBodiesIT {
     private static final int ERROR_BYTES_MAX = 200_000;
     private static final String NESTED = "{\"a\":" + "[".repeat(1_500) + "]".repeat(1_500) + "}";

@@ -26,9 +26,11 @@ import java.util.stream.Stream;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two manufacturers have the same supplier. Each gets the records, files and quality notices of its own parts, and learns nothing of the other's. */
+@Tag("deep-rest")
 class SharedSupplierIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.shared();

@@ -14,9 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A workshop gets spares straight from their maker, past the brand's gate. */
+@Tag("deep-rest")
 class SparePartsIT {
     private static final TestBrand BRAND = TestBrand.shared();
     private final TestPartner maker = BRAND.newPartner("Spares");

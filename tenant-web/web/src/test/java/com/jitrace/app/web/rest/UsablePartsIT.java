@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Gate, bench and workshop give one answer about a part. */
+@Tag("deep-rest")
 class UsablePartsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String RULES = """

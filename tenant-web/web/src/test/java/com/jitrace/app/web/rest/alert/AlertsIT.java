@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A brand's bad month: each trouble raises an alert that names the partner, and honest buyers raise none. */
+@Tag("deep-rest")
 class AlertsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final String SICHUAN = "CN-SC";

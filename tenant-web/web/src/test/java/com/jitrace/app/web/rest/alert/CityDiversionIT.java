@@ -30,9 +30,11 @@ import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A distiller whose dealers have one city each and record nothing. Each test has a dealer of its own. */
+@Tag("deep-rest")
 class CityDiversionIT {
 
     private static final TestApplication APPLICATION = TestApplication.running();

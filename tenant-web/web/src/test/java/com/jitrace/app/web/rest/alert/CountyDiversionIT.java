@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A distiller whose dealers have one county each, and whose bottles travel in cases of six. */
+@Tag("deep-rest")
 class CountyDiversionIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Distiller");

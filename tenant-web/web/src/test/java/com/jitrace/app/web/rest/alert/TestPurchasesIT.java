@@ -10,11 +10,13 @@ import com.jitrace.app.web.testing.TestPartner;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a test purchase says about a case's number and about its online seller. */
+@Tag("deep-rest")
 class TestPurchasesIT {
     private static final TestBrand BRAND = TestBrand.fresh("Distiller");
     private static final String PRODUCT = BRAND.product("Baijiu");

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A bearing goes into a motor, and the motor into a pump that is sold. Each company is a brand. */
+@Tag("deep-rest")
 class BoughtPartsIT {
     private static final TestBrand BEARINGS = TestBrand.fresh("Kugel");
     private static final TestBrand MOTORS = TestBrand.fresh("Volt");

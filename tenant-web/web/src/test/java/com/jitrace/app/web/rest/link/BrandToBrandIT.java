@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A cell maker, a battery maker and a bike maker, each a brand with codes of its own. */
+@Tag("deep-rest")
 class BrandToBrandIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand CELLS = TestBrand.fresh("Cells");

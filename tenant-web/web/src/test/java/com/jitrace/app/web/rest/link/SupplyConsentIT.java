@@ -16,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a maker decides about the supply of its goods, whatever sender and customer have agreed. */
+@Tag("deep-rest")
 class SupplyConsentIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand MAKER = TestBrand.fresh("Maker");

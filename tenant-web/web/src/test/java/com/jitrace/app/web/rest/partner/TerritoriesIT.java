@@ -26,9 +26,11 @@ import jakarta.json.JsonString;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A distiller gives its dealers cities and counties, and moves them. */
+@Tag("deep-rest")
 class TerritoriesIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Distillery");

@@ -24,9 +24,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A sale that has already happened is recorded whatever stops its goods, and their brand gets an alert. */
+@Tag("deep-rest")
 class LateSalesOfStoppedGoodsIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Dairy");

@@ -18,9 +18,11 @@ import jakarta.json.JsonString;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lot numbers are not unique: an own lot, two suppliers' lots, and the parts of one heat can all have the same. */
+@Tag("deep-rest")
 class SharedLotNumbersIT {
 
     private static final TestApplication APPLICATION = TestApplication.running();

@@ -13,9 +13,11 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The file of a test bench or a laboratory is taken as it is. */
+@Tag("deep-rest")
 class TestBenchFilesIT {
     private static final TestBrand BRAND = TestBrand.fresh("Bench works");
     private static final TestPartner DEALER = BRAND.newPartner("Dealer");

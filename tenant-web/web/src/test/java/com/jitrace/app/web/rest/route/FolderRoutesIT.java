@@ -22,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tables and EPCIS documents come and go through a folder, each once. */
+@Tag("deep-rest")
 class FolderRoutesIT {
     private static final TestBrand BRAND = TestBrand.fresh("Folders");
     private static final String PRODUCT = BRAND.product("=Riesling");

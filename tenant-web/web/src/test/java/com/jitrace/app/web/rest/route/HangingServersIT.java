@@ -29,9 +29,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One brand and its partners have enough hanging routes and webhooks to take every thread, and one partner's database is down. */
+@Tag("deep-rest")
 public class HangingServersIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int HANGING_PARTNERS = 7;

@@ -41,10 +41,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goods go from Munich or Hanover to Hamburg. */
+@Tag("deep-rest")
 class TransportsIT {
     private static final TestBrand BRAND = TestBrand.fresh("Motors");
     private static final ApiClient SENDER = BRAND.admin;

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Each page's and REST answer's figures for a distiller's seeded year must be those of a plain ledger. */
+@Tag("deep-rest")
 class YearOfDealersIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final int DEALERS = TestSize.of("year.dealers", 1_300, 120, 18);
