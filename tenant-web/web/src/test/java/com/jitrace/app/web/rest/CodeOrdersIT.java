@@ -60,11 +60,15 @@ class CodeOrdersIT {
         return taken;
     }
 
+    /** The brand is fresh, because the rows that an order of the shared one adds depend on what other tests left. */
     @Test
     void aLargeOrderIsOneShortEntryAndNoMoreRowsThanASmallOne() {
-        DatabaseWork small = APPLICATION.count(() -> issue(1));
+        TestBrand brand = TestBrand.fresh("Large estate");
+        String wine = brand.product("Ordered wine");
+        issue(brand, wine, 1);
+        DatabaseWork small = APPLICATION.count(() -> issue(brand, wine, 1));
         long entries = entries();
-        DatabaseWork large = APPLICATION.count(() -> issue(LARGE));
+        DatabaseWork large = APPLICATION.count(() -> issue(brand, wine, LARGE));
         assertThat(large.rowsInserted()).isPositive().isLessThan(small.rowsInserted() + 10);
         assertThat(LongStream.range(entries, entries())
                         .mapToObj(index ->
@@ -114,10 +118,10 @@ class CodeOrdersIT {
         return client.post("batches", Body.of("product", product).and("count", count));
     }
 
-    private static void issue(int count) {
-        JsonObject ordered = order(BRAND.admin, WINE, count).expect(202).object();
+    private static void issue(TestBrand brand, String product, int count) {
+        JsonObject ordered = order(brand.admin, product, count).expect(202).object();
         APPLICATION.settleAndPublish();
-        assertIssued(BRAND, ordered.getString("batch"));
+        assertIssued(brand, ordered.getString("batch"));
     }
 
     private static void assertIssued(TestBrand brand, String ref) {
