@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.DatabaseUpgrader;
 import com.jitrace.app.organisation.tenancy.Organisation;
 import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.organisation.upkeep.DueOrganisationWorker;
 import com.jitrace.app.sync.outbox.OutboxSender;
 import com.jitrace.app.sync.projection.Projector;
@@ -102,11 +103,17 @@ public final class TestApplication {
         shared.add(organisation);
     }
 
-    /** Otherwise {@link #settle()} would look into the outbox of each organisation of each earlier test. The operators stay. */
+    /** Otherwise {@link #settle()} and {@link #upkeep()} would work for each organisation of each earlier test. The operators stay. */
     public void leaveOrganisations() {
         the(OrganisationDirectory.class).all().stream()
                 .filter(one -> one.kind() != Organisation.Kind.OPERATOR && !shared.contains(one.id()))
                 .forEach(one -> left.add(one.id()));
+        if (!left.isEmpty()) {
+            Sql forgetDueTimes = Sql.of(
+                    "DELETE FROM organisation_activity WHERE organisation_id IN (?)",
+                    left.stream().map(OrganisationId::value).toList());
+            TestSessions.inControlTransaction(forgetDueTimes::update);
+        }
     }
 
     /** Whether {@link #settle()} works for this organisation. */
