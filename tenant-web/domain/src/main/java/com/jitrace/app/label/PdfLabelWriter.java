@@ -8,12 +8,10 @@ import java.util.List;
 import org.apache.pdfbox.cos.COSDictionary;
 import org.apache.pdfbox.pdfwriter.compress.CompressParameters;
 import org.apache.pdfbox.pdmodel.PDDocument;
-import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
-import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
 import org.apache.pdfbox.pdmodel.graphics.image.JPEGFactory;
-import org.apache.pdfbox.pdmodel.interactive.annotation.PDAppearanceStream;
 import org.apache.pdfbox.pdmodel.interactive.viewerpreferences.PDViewerPreferences;
 import org.apache.pdfbox.util.Matrix;
 
@@ -24,11 +22,13 @@ public final class PdfLabelWriter {
     private final PDDocument document;
     private final PdfCaptions captions;
     private final LabelPageGrid grid;
+    private final PdfPageContents contents;
 
-    private PdfLabelWriter(PDDocument document, PdfCaptions captions, LabelPageGrid grid) {
+    private PdfLabelWriter(PDDocument document, PdfCaptions captions, LabelPageGrid grid, PdfPageContents contents) {
         this.document = document;
         this.captions = captions;
         this.grid = grid;
+        this.contents = contents;
     }
 
     /** @param common printed on each label, and stored once */
@@ -36,10 +36,11 @@ public final class PdfLabelWriter {
             LabelPageGrid grid, List<LabelElement> common, Iterator<List<LabelElement>> labels, OutputStream out)
             throws IOException {
         try (PDDocument document = new PDDocument();
-                PdfCaptions captions = new PdfCaptions(document)) {
+                PdfCaptions captions = new PdfCaptions(document);
+                PdfPageContents contents = new PdfPageContents(document)) {
             forbidScaling(document);
-            PdfLabelWriter pdf = new PdfLabelWriter(document, captions, grid);
-            PDAppearanceStream background = pdf.background(common);
+            PdfLabelWriter pdf = new PdfLabelWriter(document, captions, grid, contents);
+            PDFormXObject background = pdf.background(common);
             while (labels.hasNext()) {
                 pdf.addPage(background, labels);
             }
@@ -55,38 +56,31 @@ public final class PdfLabelWriter {
         document.getDocument().setVersion(1.6f);
     }
 
-    /** Of PDFBox's forms, only an appearance gets its fonts embedded as subsets. */
-    private PDAppearanceStream background(List<LabelElement> common) throws IOException {
-        PDAppearanceStream form = new PDAppearanceStream(document);
-        form.setResources(new PDResources());
-        form.setBBox(new PDRectangle((float) grid.width(), (float) grid.height()));
-        try (PDPageContentStream ink = new PDPageContentStream(document, form)) {
-            draw(ink, common);
-        }
-        return form;
+    private PDFormXObject background(List<LabelElement> common) throws IOException {
+        draw(common);
+        return contents.endForm(new PDRectangle((float) grid.width(), (float) grid.height()));
     }
 
-    private void addPage(PDAppearanceStream background, Iterator<List<LabelElement>> labels) throws IOException {
-        PDPage page = new PDPage(new PDRectangle(points(grid.pageWidth()), points(grid.pageHeight())));
-        document.addPage(page);
-        try (PDPageContentStream ink = new PDPageContentStream(document, page)) {
-            for (int position = 0; position < grid.labelsPerPage() && labels.hasNext(); position++) {
-                ink.saveGraphicsState();
-                ink.transform(new Matrix(
-                        POINTS_PER_MM,
-                        0,
-                        0,
-                        -POINTS_PER_MM,
-                        points(grid.left(position)),
-                        points(grid.pageHeight() - grid.top(position))));
-                ink.drawForm(background);
-                draw(ink, labels.next());
-                ink.restoreGraphicsState();
-            }
+    private void addPage(PDFormXObject background, Iterator<List<LabelElement>> labels) throws IOException {
+        PDPageContentStream ink = contents.ink();
+        for (int position = 0; position < grid.labelsPerPage() && labels.hasNext(); position++) {
+            ink.saveGraphicsState();
+            ink.transform(new Matrix(
+                    POINTS_PER_MM,
+                    0,
+                    0,
+                    -POINTS_PER_MM,
+                    points(grid.left(position)),
+                    points(grid.pageHeight() - grid.top(position))));
+            ink.drawForm(background);
+            draw(labels.next());
+            ink.restoreGraphicsState();
         }
+        contents.endPage(new PDRectangle(points(grid.pageWidth()), points(grid.pageHeight())));
     }
 
-    private void draw(PDPageContentStream ink, List<LabelElement> figures) throws IOException {
+    private void draw(List<LabelElement> figures) throws IOException {
+        PDPageContentStream ink = contents.ink();
         for (LabelElement figure : figures) {
             switch (figure) {
                 case LabelElement.Text text -> {
@@ -107,9 +101,7 @@ public final class PdfLabelWriter {
                 case LabelElement.Symbol symbol -> {
                     ink.saveGraphicsState();
                     ink.transform(placed(symbol.x(), symbol.y(), symbol.module(), symbol.module()));
-                    for (Barcode.Bar bar : symbol.barcode().bars()) {
-                        ink.addRect(bar.x(), bar.y(), bar.width(), bar.height());
-                    }
+                    contents.addBars(symbol.barcode().bars());
                     ink.fill();
                     ink.restoreGraphicsState();
                 }

@@ -44,10 +44,14 @@ final class PdfFonts implements AutoCloseable {
         }
     }
 
+    /** A character's font and width. They are looked up once, because a run of labels repeats the same few characters. */
+    private record Glyph(Face face, float ems) {}
+
     /** Neighbouring characters in the same font. */
     record Run(PDType0Font font, String words) {}
 
     private final List<Face> faces = new ArrayList<>();
+    private final Map<Integer, Glyph> glyphs = new HashMap<>();
 
     private final Map<Character.UnicodeScript, String> unread = new HashMap<>(FURTHER_FILES);
     private final PDDocument document;
@@ -93,8 +97,18 @@ final class PdfFonts implements AutoCloseable {
     }
 
     private Optional<Face> face(int sign) {
-        addFontFor(sign);
-        return faces.stream().filter(face -> face.signs().getGlyphId(sign) != 0).findFirst();
+        return glyph(sign).map(Glyph::face);
+    }
+
+    private Optional<Glyph> glyph(int sign) {
+        return Optional.ofNullable(glyphs.computeIfAbsent(sign, first -> {
+            addFontFor(sign);
+            return faces.stream()
+                    .filter(face -> face.signs().getGlyphId(sign) != 0)
+                    .findFirst()
+                    .map(face -> new Glyph(face, face.ems(sign)))
+                    .orElse(null);
+        }));
     }
 
     /** Whether one font has all of these characters. */
@@ -113,8 +127,7 @@ final class PdfFonts implements AutoCloseable {
     /** The width in points; the text must come from {@link PrintableText}. */
     float width(String text, float size) {
         return (float) text.codePoints()
-                        .mapToDouble(
-                                sign -> face(sign).map(face -> face.ems(sign)).orElse(1f))
+                        .mapToDouble(sign -> glyph(sign).map(Glyph::ems).orElse(1f))
                         .sum()
                 * size;
     }

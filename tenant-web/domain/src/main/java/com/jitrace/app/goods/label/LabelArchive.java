@@ -43,7 +43,8 @@ public record LabelArchive(LabelPrintCheck.Printable proof, LabelFormat format, 
         StringBuilder sums = new StringBuilder();
         try (ZipOutputStream zip = new ZipOutputStream(out);
                 LabelTypesetter typesetter = new LabelTypesetter()) {
-            zip.setLevel(Deflater.BEST_SPEED);
+            // the pages of a PDF are compressed already
+            zip.setLevel(format == LabelFormat.PDF ? Deflater.NO_COMPRESSION : Deflater.BEST_SPEED);
             for (int from = 0; from < count; from += labelsPerFile()) {
                 int end = Math.min(count, from + labelsPerFile());
                 LabelItemData first = items.apply(from);
