@@ -20,12 +20,13 @@ import java.util.function.Supplier;
 final class ProofJson {
     private static final long SHARED_CHARACTERS_MAX = 12L << 20;
 
-    /** @param name a state's key or an entry's index, whose proof the checkpoint determines */
+    /** @param name a state's key or an entry's index, whose proof the checkpoint determines; without a checkpoint, a product's sheet */
     private record Shared(String checkpoint, Object name) {}
 
     private static final Cache<Shared, String> WRITTEN = Caffeine.newBuilder()
             .maximumWeight(SHARED_CHARACTERS_MAX)
-            .weigher((Shared key, String text) -> text.length() + 150)
+            .weigher((Shared key, String text) ->
+                    text.length() + key.name().toString().length() + 150)
             .executor(Runnable::run)
             .build();
 
@@ -54,11 +55,11 @@ final class ProofJson {
                 .with("item", item.id())
                 .with("salt", HexFormat.of().formatHex(item.code().salt()))
                 .with("codePath", Hash.joined(item.code().path()));
-        out.append(',')
-                .append(fieldsOf(item.said()
-                        .sheet()
-                        .map(sheet -> own.with("sheet", sheet))
-                        .orElse(own)));
+        out.append(',').append(fieldsOf(own));
+        item.said()
+                .sheet()
+                .ifPresent(sheet ->
+                        out.append(',').append(shared("", sheet, () -> CanonicalJson.EMPTY.with("sheet", sheet))));
         array("more", item.more(), this::state);
         array("entries", item.entries(), this::entry);
         if (!item.facts().documents().isEmpty()) {

@@ -308,11 +308,10 @@ public class CodeLookup {
 
     /** Opens the commitment of an item; in a transaction on its brand's database. */
     public CodeOpening open(IssuedItem item) {
-        CommitmentTree tree = trees.of(item);
-        return batchCache
-                .of(item.brand(), item.ref())
-                .orElseThrow()
-                .withCodes(derived ->
-                        new CodeOpening(derived.salt(item.index()), tree.path(item.index(), derived::commitment)));
+        BatchCache.Batch batch = batchCache.of(item.brand(), item.ref()).orElseThrow();
+        return new CodeOpening(
+                batch.withCodes(derived -> derived.salt(item.index())),
+                trees.path(
+                        item, tree -> batch.withCodes(derived -> tree.chunkAround(item.index(), derived::commitment))));
     }
 }

@@ -24,11 +24,27 @@ public final class CommitmentTree {
                     "a tree of " + count + " codes does not have " + chunks.length / Hash.BYTES + " chunks");
         }
         this.count = count;
-        List<byte[]> all = new ArrayList<>(List.of(chunks));
-        for (byte[] below = chunks; below.length > Hash.BYTES; below = all.get(all.size() - 1)) {
+        this.levels = levelsFrom(chunks);
+    }
+
+    /** The tree over the leaves of one chunk, which serves the paths of all its items. */
+    static final class Chunk {
+        /** An estimate of its size in memory. */
+        static final int BYTES = 2 * CHUNK * Hash.BYTES + 300;
+
+        private final List<byte[]> levels;
+
+        private Chunk(List<Hash> leaves) {
+            this.levels = levelsFrom(joined(leaves));
+        }
+    }
+
+    private static List<byte[]> levelsFrom(byte[] lowest) {
+        List<byte[]> all = new ArrayList<>(List.of(lowest));
+        for (byte[] below = lowest; below.length > Hash.BYTES; below = all.getLast()) {
             all.add(above(below));
         }
-        this.levels = List.copyOf(all);
+        return List.copyOf(all);
     }
 
     private static byte[] above(byte[] below) {
@@ -58,11 +74,15 @@ public final class CommitmentTree {
 
     /** The tree over the roots of chunks that were computed elsewhere, in their order. */
     public static CommitmentTree of(int count, List<Hash> chunks) {
-        byte[] stored = new byte[chunks.size() * Hash.BYTES];
-        for (int i = 0; i < chunks.size(); i++) {
-            chunks.get(i).copyTo(stored, i * Hash.BYTES);
+        return new CommitmentTree(count, joined(chunks));
+    }
+
+    private static byte[] joined(List<Hash> hashes) {
+        byte[] joined = new byte[hashes.size() * Hash.BYTES];
+        for (int i = 0; i < hashes.size(); i++) {
+            hashes.get(i).copyTo(joined, i * Hash.BYTES);
         }
-        return new CommitmentTree(count, stored);
+        return joined;
     }
 
     /** The number of chunks for this number of codes. */
@@ -95,11 +115,23 @@ public final class CommitmentTree {
 
     /** The inclusion path of item {@code index}, from the leaf's sibling upwards. */
     public List<Hash> path(int index, IntFunction<byte[]> commitments) {
-        int chunk = index / CHUNK;
-        int first = chunk * CHUNK;
-        List<Hash> path = new ArrayList<>(
-                MerkleLogTree.inclusion(leaves(first, Math.min(first + CHUNK, count), commitments), index - first));
-        int node = chunk;
+        return path(index, chunkAround(index, commitments));
+    }
+
+    Chunk chunkAround(int index, IntFunction<byte[]> commitments) {
+        int first = index / CHUNK * CHUNK;
+        return new Chunk(leaves(first, Math.min(first + CHUNK, count), commitments));
+    }
+
+    List<Hash> path(int index, Chunk around) {
+        List<Hash> path = new ArrayList<>();
+        addSiblings(around.levels, index % CHUNK, path);
+        addSiblings(levels, index / CHUNK, path);
+        return List.copyOf(path);
+    }
+
+    private static void addSiblings(List<byte[]> levels, int lowestNode, List<Hash> path) {
+        int node = lowestNode;
         for (byte[] level : levels) {
             int neighbour = (node ^ 1) * Hash.BYTES;
             if (neighbour < level.length) {
@@ -107,7 +139,6 @@ public final class CommitmentTree {
             }
             node /= 2;
         }
-        return List.copyOf(path);
     }
 
     private static List<Hash> leaves(int first, int end, IntFunction<byte[]> commitments) {
