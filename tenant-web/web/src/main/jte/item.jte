@@ -11,7 +11,7 @@
     <section class="card actions"><p><a href="${ownReport}" data-testid="own-report">${text.say("report.yours")}</a></p></section>
   @endif
   @template.owning(page, parts)
-  @template.journey(page, parts.showsMaps())
+  ${parts.fragment("journey.jte", page.journeySection(parts.showsMaps()))}
   @if(page.isKnown())
     @template.product(page)
     @template.itemfacts(page)

@@ -1,12 +1,10 @@
-@param com.jitrace.app.web.publicpage.ItemPage page
-@param boolean drawn
-!{var text = page.text();}
-!{var section = page.journeySection();}
+@param com.jitrace.app.web.publicpage.JourneySection section
+!{var text = section.text();}
 !{var journey = section.journey();}
 @if(!journey.isEmpty())
   <section class="card" id="journey" data-testid="journey">
     <h2>${text.say("page.journey")}</h2>
-    @for(var map : drawn ? section.map() : java.util.List.<com.jitrace.app.web.publicpage.JourneyMap>of())
+    @for(var map : section.map())
       <%-- the lists below say the same in words --%>
       <svg class="map" viewBox="${map.viewBox()}" aria-hidden="true" data-testid="map">
         <image href="/static/land.svg" width="1440" height="720" />
@@ -28,7 +26,8 @@
     </ol>
     <ul class="marks key" data-testid="legend">
       @for(var line : section.legend())
-        <li>@if(drawn)<span class="${line.kind()}" aria-hidden="true">${line.sign()}</span>@endif${line.words()}</li>
+        <li>@if(section.drawn())<span class="${line.kind()}"
+            aria-hidden="true">${line.sign()}</span>@endif${line.words()}</li>
       @endfor
     </ul>
   </section>

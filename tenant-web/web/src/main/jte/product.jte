@@ -45,7 +45,7 @@
   @endfor
   <div data-testid="origin">
     <h3>${text.say("page.origin")}</h3>
-    @template.facts(java.util.stream.Stream.concat(page.journeySection().origin().stream(), page.facts().stream()).toList())
+    @template.facts(java.util.stream.Stream.concat(product.origin().stream(), page.facts().stream()).toList())
   </div>
   @if(!corrections.isEmpty())
     <div data-testid="changed">

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ public final class Regions {
     /** The first columns of a region are its code, English name and Chinese name. Its parent follows. */
     private static final int NAMES_OF_REGION = 3;
 
-    private static final Map<String, String[]> NAMES = load();
+    private static final SortedMap<String, String[]> NAMES = load();
 
     private static final int CACHED_COUNTRY_NAMES_MAX = 5_000;
 
@@ -204,7 +205,7 @@ public final class Regions {
     }
 
     static Stream<String> codesOf(String country) {
-        return NAMES.keySet().stream().filter(code -> code.startsWith(country));
+        return NAMES.subMap(country, country + Character.MAX_VALUE).keySet().stream();
     }
 
     /** The region around this one, or "". */
@@ -340,7 +341,7 @@ public final class Regions {
         };
     }
 
-    private static Map<String, String[]> load() {
+    private static SortedMap<String, String[]> load() {
         try (BufferedReader file = new BufferedReader(new InputStreamReader(
                 Objects.requireNonNull(Regions.class.getResourceAsStream("regions.csv")), StandardCharsets.UTF_8))) {
             return file.lines()

@@ -1,5 +1,7 @@
 package com.jitrace.app.text;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.ibm.icu.text.DateFormat;
 import com.ibm.icu.text.MessageFormat;
 import com.ibm.icu.util.TimeZone;
@@ -19,6 +21,16 @@ final class TextFormats {
     /** A format serves one thread at a time, which takes it out. Installed texts and languages bound their number. */
     private static final Map<Key, Format> SPARE = new ConcurrentHashMap<>();
 
+    private static final int CACHED_DAYS_MAX = 5_000;
+
+    private record DayIn(LocalDate day, Language language) {}
+
+    /** ICU's calendar takes long for each day, and pages and lists name the same few days again and again. */
+    private static final Cache<DayIn, String> DAYS = Caffeine.newBuilder()
+            .maximumSize(CACHED_DAYS_MAX)
+            .executor(Runnable::run)
+            .build();
+
     private TextFormats() {}
 
     static String message(String pattern, Language language, Object[] arguments) {
@@ -26,8 +38,12 @@ final class TextFormats {
     }
 
     static String day(LocalDate day, Language language) {
-        return date(
-                new Key("day", language), () -> DateFormat.getDateInstance(DateFormat.LONG, language.formats()), day);
+        return DAYS.get(
+                new DayIn(day, language),
+                missing -> date(
+                        new Key("day", language),
+                        () -> DateFormat.getDateInstance(DateFormat.LONG, language.formats()),
+                        day));
     }
 
     static String month(YearMonth month, Language language) {

@@ -140,6 +140,29 @@ public record Verdict(
                 ofPacks);
     }
 
+    /** Only the journey and its places. Steps are compared by identity, so it is equal only for items that share them in the cache of journeys. */
+    public Verdict journeyAlone() {
+        return new Verdict(
+                VerdictState.OPEN,
+                "",
+                Optional.empty(),
+                brand,
+                "",
+                Optional.empty(),
+                reasons.stream()
+                        .filter(reason -> reason.question() == Question.PLACE)
+                        .toList(),
+                journey,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                comparison,
+                Standing.NONE,
+                new Record(0, 0, 0, List.of()),
+                ExpectedLabelContent.NONE,
+                PackVerdictReasons.NONE);
+    }
+
     /** The product as the item's label has it, which may be an earlier version than {@link #product}. */
     public Optional<ProductData> productAsReleased() {
         return label.asReleased().or(() -> product);

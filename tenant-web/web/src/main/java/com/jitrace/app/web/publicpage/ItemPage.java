@@ -342,8 +342,8 @@ public final class ItemPage {
         return new VerdictReasonsSection(verdict, text, wording);
     }
 
-    public JourneySection journeySection() {
-        return new JourneySection(verdict, text, wording, packs.stepLabels(), lastPosition);
+    public JourneySection journeySection(boolean drawn) {
+        return new JourneySection(verdict.journeyAlone(), text.language(), packs.stepLabels(), lastPosition, drawn);
     }
 
     public ProofSection proofSection() {

@@ -6,11 +6,10 @@ import com.jitrace.app.consumer.verification.VerdictWording;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.Regions;
 import com.jitrace.app.geo.TimeZones;
-import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.goods.transport.EndedTransportQueries.LastPosition;
 import com.jitrace.app.sync.readmodel.MovementOnBehalfDetector;
+import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
-import com.jitrace.app.web.publicpage.ItemPage.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,67 +18,29 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Where an item came from and went: its origin, its stops and their map. */
-public final class JourneySection {
-    private static final Set<String> LEAVES_THE_MAKER = Set.of("release", "commission");
-
-    private final Verdict verdict;
-    private final Texts text;
-    private final VerdictWording wording;
-    private final Map<String, String> stepLabels;
-    private final Optional<LastPosition> lastPosition;
-
-    JourneySection(
-            Verdict verdict,
-            Texts text,
-            VerdictWording wording,
-            Map<String, String> stepLabels,
-            Optional<LastPosition> lastPosition) {
-        this.lastPosition = lastPosition;
-        this.stepLabels = stepLabels;
-        this.verdict = verdict;
-        this.text = text;
-        this.wording = wording;
+/**
+ * An item's stops and their map. It is a value, so that equal sections are rendered once.
+ *
+ * @param verdict see {@link Verdict#journeyAlone}
+ * @param stepLabels the names of business steps, by the hash of their document
+ * @param drawn whether the installation may show maps
+ */
+public record JourneySection(
+        Verdict verdict,
+        Language language,
+        Map<String, String> stepLabels,
+        Optional<LastPosition> lastPosition,
+        boolean drawn) {
+    public Texts text() {
+        return Texts.in(language);
     }
 
     /** An event of the journey. */
     public record Stop(String what, String when, String where, String who, String remark) {}
 
-    /** When and where the item left its maker; empty before that. */
-    public List<Fact> origin() {
-        List<Fact> facts = new ArrayList<>();
-        verdict.journey().stream()
-                .filter(step -> LEAVES_THE_MAKER.contains(step.event().act()))
-                .findFirst()
-                .ifPresent(step -> {
-                    facts.add(new Fact(text.say("origin.released"), wording.day(step.day())));
-                    add(
-                            facts,
-                            "origin.place",
-                            Regions.withCity(step.city(), step.event().region(), text.language()));
-                    add(facts, "origin.lot", verdict.standing().lot());
-                    LotDates days = verdict.label().days();
-                    add(facts, "origin.made", days.made().map(wording::day).orElse(""));
-                    add(
-                            facts,
-                            "origin.expires",
-                            days.expires().map(wording::day).orElse(""));
-                    add(
-                            facts,
-                            "origin.best-before",
-                            days.bestBefore().map(wording::day).orElse(""));
-                    facts.add(new Fact(text.say("origin.by"), wording.author(step)));
-                });
-        return facts;
-    }
-
-    private void add(List<Fact> facts, String label, String value) {
-        if (!value.isEmpty()) {
-            facts.add(new Fact(text.say(label), value));
-        }
-    }
-
     public List<Stop> journey() {
+        Texts text = text();
+        VerdictWording wording = new VerdictWording(verdict, text);
         List<Verdict.Step> steps = verdict.journey();
         List<Stop> stops = new ArrayList<>();
         MovementOnBehalfDetector reported = new MovementOnBehalfDetector(verdict.events());
@@ -95,7 +56,7 @@ public final class JourneySection {
                                     : text.say("packs.labelled", wording.act(step), label))
                             .orElse(cameBack ? text.say("journey.back-at-brand") : wording.act(step)),
                     wording.day(step.day()),
-                    Regions.withCity(step.city(), step.event().region(), text.language()),
+                    Regions.withCity(step.city(), step.event().region(), language),
                     wording.author(step),
                     remark(steps, i)
                             .or(() -> Optional.of("journey.reported").filter(key -> forPartner && !cameBack))
@@ -114,11 +75,11 @@ public final class JourneySection {
                 .toList();
     }
 
-    /** The map, if it has points. */
+    /** The map, if it is drawn and has points. */
     public List<JourneyMap> map() {
         return Stream.of(JourneyMap.of(
                         shown().stream().map(verdict.journey()::get).toList(), furtherPlaces()))
-                .filter(map -> !map.points().isEmpty())
+                .filter(map -> drawn && !map.points().isEmpty())
                 .toList();
     }
 
@@ -126,6 +87,8 @@ public final class JourneySection {
     public record Legend(JourneyMap.Kind kind, String sign, String words) {}
 
     public List<Legend> legend() {
+        Texts text = text();
+        VerdictWording wording = new VerdictWording(verdict, text);
         List<Legend> lines = new ArrayList<>();
         if (!verdict.comparison().destination().isEmpty()) {
             lines.add(new Legend(JourneyMap.Kind.TO, "◯", wording.places().shipment()));
@@ -149,11 +112,11 @@ public final class JourneySection {
         verdict.comparison().destination().stream()
                 .limit(PlaceComparisonWording.DESTINATIONS_NAMED_MAX)
                 .forEach(area -> places.add(new JourneyMap.Place(
-                        JourneyMap.Kind.TO, area, places.isEmpty() ? Regions.shortName(area, text.language()) : "")));
+                        JourneyMap.Kind.TO, area, places.isEmpty() ? Regions.shortName(area, language) : "")));
         lastPosition.ifPresent(last -> places.add(new JourneyMap.Place(JourneyMap.Kind.GPS, last.city(), "")));
         if (!verdict.place().isEmpty()) {
             places.add(new JourneyMap.Place(
-                    JourneyMap.Kind.YOU, verdict.place(), Regions.shortName(verdict.place(), text.language())));
+                    JourneyMap.Kind.YOU, verdict.place(), Regions.shortName(verdict.place(), language)));
         }
         return places;
     }

@@ -2,7 +2,9 @@ package com.jitrace.app.web.publicpage;
 
 import com.jitrace.app.consumer.campaign.VoucherOffer;
 import com.jitrace.app.consumer.page.BrandContent;
+import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
+import com.jitrace.app.geo.Regions;
 import com.jitrace.app.goods.catalogue.BrandAppearance;
 import com.jitrace.app.goods.catalogue.BrandPresentationService;
 import com.jitrace.app.goods.catalogue.BrandText;
@@ -10,10 +12,15 @@ import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.catalogue.ProductMediaLink;
 import com.jitrace.app.goods.catalogue.ProductWebLink;
 import com.jitrace.app.goods.code.IssuedItem;
+import com.jitrace.app.goods.lot.LotDates;
 import com.jitrace.app.identifier.BatchRef;
+import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.publicpage.ItemPage.Fact;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The brand's part of an item's page, below the verdict. */
 public final class ProductSection {
+    private static final Set<String> LEAVES_THE_MAKER = Set.of("release", "commission");
+
     private final VerdictWording wording;
     private final BrandContent brand;
 
@@ -40,6 +49,42 @@ public final class ProductSection {
                 .flatMap(
                         sheet -> wording.text().pick(sheet.translations().keySet(), sheet.name() + sheet.description()))
                 .orElse(null);
+    }
+
+    /** When and where the item left its maker; empty before that. */
+    public List<Fact> origin() {
+        Verdict verdict = wording.verdict();
+        Texts text = wording.text();
+        List<Fact> facts = new ArrayList<>();
+        verdict.journey().stream()
+                .filter(step -> LEAVES_THE_MAKER.contains(step.event().act()))
+                .findFirst()
+                .ifPresent(step -> {
+                    facts.add(new Fact(text.say("origin.released"), wording.day(step.day())));
+                    add(
+                            facts,
+                            "origin.place",
+                            Regions.withCity(step.city(), step.event().region(), text.language()));
+                    add(facts, "origin.lot", verdict.standing().lot());
+                    LotDates days = verdict.label().days();
+                    add(facts, "origin.made", days.made().map(wording::day).orElse(""));
+                    add(
+                            facts,
+                            "origin.expires",
+                            days.expires().map(wording::day).orElse(""));
+                    add(
+                            facts,
+                            "origin.best-before",
+                            days.bestBefore().map(wording::day).orElse(""));
+                    facts.add(new Fact(text.say("origin.by"), wording.author(step)));
+                });
+        return facts;
+    }
+
+    private void add(List<Fact> facts, String label, String value) {
+        if (!value.isEmpty()) {
+            facts.add(new Fact(wording.text().say(label), value));
+        }
     }
 
     /** None or one. Beside a warning it has only the way to customer care. */

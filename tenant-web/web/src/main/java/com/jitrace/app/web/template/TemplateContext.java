@@ -3,6 +3,7 @@ package com.jitrace.app.web.template;
 import com.jitrace.app.governance.filing.DomainIcpFiling;
 import com.jitrace.app.sync.chainstatus.PublicChainFacts;
 import com.jitrace.app.web.security.SecurityFilter;
+import gg.jte.Content;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Base64;
 import java.util.List;
@@ -14,18 +15,26 @@ public final class TemplateContext {
     private final PublicChainFacts chain;
     private final PageLegalRequirements pageLegalRequirements;
     private final boolean chainClosed;
+    private final TemplateFragmentCache fragments;
 
     TemplateContext(
             HttpServletRequest request,
             StaticFiles files,
             PublicChainFacts chain,
             PageLegalRequirements pageLegalRequirements,
-            boolean chainClosed) {
+            boolean chainClosed,
+            TemplateFragmentCache fragments) {
+        this.fragments = fragments;
         this.chainClosed = chainClosed;
         this.pageLegalRequirements = pageLegalRequirements;
         this.request = request;
         this.files = files;
         this.chain = chain;
+    }
+
+    /** A part of the page that depends on nothing but this value, and so is rendered once for equal values. */
+    public Content fragment(String template, Record value) {
+        return fragments.get(template, value);
     }
 
     public String nonce() {

@@ -23,6 +23,7 @@ public class Templates {
 
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final Map<String, PageGzip> gzipByStyles = new ConcurrentHashMap<>();
+    private final TemplateFragmentCache fragments = new TemplateFragmentCache(engine);
     private final StaticFiles files;
     private final PublicChainFacts chain;
     private final LegalLinks legal;
@@ -48,7 +49,8 @@ public class Templates {
             String template, Map<String, Object> values, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         Map<String, Object> parameters = new HashMap<>(values);
-        TemplateContext parts = new TemplateContext(request, files, chain, pageLegalRequirements, reads.isClosed());
+        TemplateContext parts =
+                new TemplateContext(request, files, chain, pageLegalRequirements, reads.isClosed(), fragments);
         parameters.put("parts", parts);
         parameters.put("legal", legal);
         StringOutput html = new StringOutput(USUAL_PAGE_CHARACTERS);
