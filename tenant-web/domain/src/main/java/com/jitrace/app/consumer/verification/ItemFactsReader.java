@@ -33,7 +33,7 @@ import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.AuthorisableAct;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ import java.util.Optional;
  * Reads everything about one item from its brand's database. It needs no transaction, which would cost as much as all its queries: state and journey are
  * those of one cursor, and what is pending is read before them, so that a statement that becomes final meanwhile is not missed.
  */
-@ApplicationScoped
+@Dependent
 class ItemFactsReader {
     private final SharedVerdictFactsReader sharedVerdictFactsReader;
     private final ReadModelQueries readModelQueries;

@@ -22,7 +22,7 @@ import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.chain.entry.ItemReference;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reads an item's journey, sale and recall, with the texts that the chain has only as hashes. */
-@ApplicationScoped
+@Dependent
 class ItemHistoryReader {
     private final ChainReferencedDocumentRepository chainReferencedDocumentRepository;
     private final JourneyCache journeyCache;

@@ -6,7 +6,7 @@ import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.RecallCache;
 import com.jitrace.app.sync.readmodel.UnitRepository;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the input for a proof from the brand's database: the opening of the code's commitment, and the log indices of the entries about the item. */
-@ApplicationScoped
+@Dependent
 class ProofDataReader {
     private final CodeLookup codeLookup;
     private final RecallCache recallCache;

@@ -7,12 +7,12 @@ import com.jitrace.app.sync.outbox.Outbox;
 import com.jitrace.app.sync.projection.ProjectionProgress;
 import com.jitrace.chain.entry.BatchItems;
 import com.jitrace.chain.entry.IndexRanges;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.List;
 
 /** Reads how current an item's record is: its block, the statements that are still pending, and whether the network stands still. */
-@ApplicationScoped
+@Dependent
 class RecordFreshnessReader {
 
     private final Outbox outbox;

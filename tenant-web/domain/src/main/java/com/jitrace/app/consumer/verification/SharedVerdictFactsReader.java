@@ -23,7 +23,7 @@ import com.jitrace.app.sync.readmodel.DeliveryStateQueries;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
 import com.jitrace.app.sync.readmodel.ReadModelCursor;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads and caches what the verdicts on many items have in common. */
-@ApplicationScoped
+@Dependent
 class SharedVerdictFactsReader {
     private static final QueryCache.Query<BatchFacts> BATCH = new QueryCache.Query<>(
             facts -> facts.sheet().map(ProductData::memoryBytes).orElse(0),

@@ -12,12 +12,12 @@ import com.jitrace.app.organisation.tenancy.OrganisationDirectory;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.Party;
 import com.jitrace.app.sync.projection.ProjectionProgress;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.Optional;
 
 /** Finds a code's item in its brand's database and judges it. */
-@ApplicationScoped
+@Dependent
 class VerdictReader {
     private final Databases databases;
     private final OrganisationDirectory organisationDirectory;

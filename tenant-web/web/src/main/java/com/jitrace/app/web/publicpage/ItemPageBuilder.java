@@ -8,7 +8,7 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.passport.reading.PartPassportFinder;
 import com.jitrace.app.passport.reading.PublicPassportService;
 import com.jitrace.app.web.template.Templates;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Combines a verdict, the brand's own text, its shops and the sections of industry packs into a page. */
-@ApplicationScoped
+@Dependent
 class ItemPageBuilder {
     private final VerdictPackCaller verdictPackCaller;
     private final BrandContentReader brandContentReader;
