@@ -5,9 +5,13 @@
  * <h2>The JVM</h2>
  *
  * <p>Half of a start's processor time is the JVM's compiler. {@code -XX:TieredStopAtLevel=1} saves that, and costs
- * speed under load. The AOT cache of JDK 25 is not used, because its training run takes a minute and saves only a few
- * seconds. On one or two processors the JDK's common pool has one thread, and {@code CompletableFuture} then starts a
- * thread for each step, so the launcher gives it two.
+ * speed under load. On one or two processors the JDK's common pool has one thread, and {@code CompletableFuture} then
+ * starts a thread for each step, so the launcher gives it two.
+ *
+ * <p>The ahead-of-time cache of JDK 25 makes a start and its first scans faster, but is not used, because it must be
+ * trained on the installed JDK with real scans. A training server starts half again as slowly, and needs up to half a
+ * minute to write its recording, which would lengthen a stop. Linking the classes of our archive ahead of time
+ * ({@code -XX:+AOTClassLinking}) needs no training and gains nothing, and neither does a higher priority for the compiler.
  */
 @NullMarked
 package com.jitrace.launcher.server;
