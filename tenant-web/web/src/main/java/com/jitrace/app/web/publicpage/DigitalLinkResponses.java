@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hibernate.JDBCException;
 
 /** Answers Digital Links like a GS1 conformant resolver: with link sets and redirects. */
 @ApplicationScoped
@@ -83,17 +82,6 @@ public class DigitalLinkResponses {
             redirectTo(request, response, Optional.of(links.get().first()));
         }
         return true;
-    }
-
-    /** Lets the verdict that answers this request carry the item's passport, if it has one. */
-    void addPassport(HttpServletRequest request, ItemPageAddress address) {
-        try {
-            passports
-                    .findOfItem(address)
-                    .ifPresent(passport -> request.setAttribute(PassportLinks.FORWARDED_PASSPORT, passport));
-        } catch (JDBCException e) {
-            request.getServletContext().log("a verdict is answered without its passport: " + e.getSQLException());
-        }
     }
 
     private static LinkSet.Wish wish(HttpServletRequest request) {
@@ -181,7 +169,7 @@ public class DigitalLinkResponses {
         body(response, Problem.MEDIA_TYPE, problem.toJson());
     }
 
-    private static void body(HttpServletResponse response, String type, String text) throws IOException {
+    static void body(HttpServletResponse response, String type, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         response.setContentType(type);
         response.setContentLength(body.length);

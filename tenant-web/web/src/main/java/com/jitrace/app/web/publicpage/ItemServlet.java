@@ -31,13 +31,14 @@ import org.hibernate.JDBCException;
 @WebServlet({"/01/*", "/c/*"})
 public class ItemServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
-    private static final String NO_GTIN = "0".repeat(14);
+
     private final transient ScanVerdictService scanVerdictService;
     private final transient ItemPageBuilder itemPageBuilder;
     private final transient HiddenCodeForm hiddenCodeForm;
     private final transient BaseUrl baseUrl;
     private final transient DigitalLinkResponses digitalLinkResponses;
     private final transient ProofOfWorkGuard proofOfWorkGuard;
+    private final transient VerdictJsonAnswers verdictJsonAnswers;
 
     @Inject
     public ItemServlet(
@@ -46,13 +47,15 @@ public class ItemServlet extends HttpServlet {
             ItemPageBuilder itemPageBuilder,
             BaseUrl baseUrl,
             DigitalLinkResponses digitalLinkResponses,
-            ProofOfWorkGuard proofOfWorkGuard) {
+            ProofOfWorkGuard proofOfWorkGuard,
+            VerdictJsonAnswers verdictJsonAnswers) {
         this.scanVerdictService = scanVerdictService;
         this.itemPageBuilder = itemPageBuilder;
         this.hiddenCodeForm = hiddenCodeForm;
         this.baseUrl = baseUrl;
         this.digitalLinkResponses = digitalLinkResponses;
         this.proofOfWorkGuard = proofOfWorkGuard;
+        this.verdictJsonAnswers = verdictJsonAnswers;
     }
 
     @Override
@@ -68,11 +71,7 @@ public class ItemServlet extends HttpServlet {
             return;
         }
         if (wantsJson(request)) {
-            String gtin = address.get().gtin().orElse(NO_GTIN);
-            digitalLinkResponses.addPassport(request, address.get());
-            request.getRequestDispatcher(
-                            "/api/v1/items/" + gtin + "/" + address.get().encodedSerial())
-                    .forward(request, response);
+            verdictJsonAnswers.answer(request, response, address.get());
             return;
         }
         BaseUrl site = BrandDomainFilter.domainOf(request)

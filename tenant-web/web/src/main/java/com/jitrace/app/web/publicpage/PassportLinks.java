@@ -4,8 +4,7 @@ import com.jitrace.app.consumer.resolver.DigitalLink;
 import com.jitrace.app.consumer.resolver.LinkSet;
 import com.jitrace.app.consumer.resolver.LinkTarget;
 import com.jitrace.app.goods.code.BaseUrl;
-import com.jitrace.app.goods.code.CodeLookup;
-import com.jitrace.app.goods.code.ScannedLabelText;
+import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.passport.format.DppJson;
 import com.jitrace.app.passport.reading.PassportReadResult;
 import com.jitrace.app.passport.reading.PublicPassportService;
@@ -21,19 +20,14 @@ import java.util.Optional;
 /** Leads from a GS1 Digital Link to the passport that the EU's registry expects there. */
 @ApplicationScoped
 public class PassportLinks {
-    /** The attribute of a forwarded request with the passport's JSON, whose members the verdict gets too. */
-    public static final String FORWARDED_PASSPORT = PassportLinks.class.getName();
-
     private static final String LINK_TYPE = "dpp";
 
     private final PublicPassportService publicPassportService;
-    private final CodeLookup codeLookup;
     private final BaseUrl base;
 
     @Inject
-    PassportLinks(PublicPassportService publicPassportService, CodeLookup codeLookup, BaseUrl base) {
+    PassportLinks(PublicPassportService publicPassportService, BaseUrl base) {
         this.publicPassportService = publicPassportService;
-        this.codeLookup = codeLookup;
         this.base = base;
     }
 
@@ -71,11 +65,7 @@ public class PassportLinks {
     }
 
     /** The same for an item; for most products it reads nothing from the database. */
-    Optional<JsonObject> findOfItem(ItemPageAddress address) {
-        return ScannedLabelText.code(address.serial())
-                .flatMap(codeLookup::locate)
-                .filter(item -> address.gtin().map(item.gtin().value()::equals).orElse(true))
-                .flatMap(publicPassportService::pageOf)
-                .flatMap(this::find);
+    Optional<JsonObject> findOfItem(IssuedItem item) {
+        return publicPassportService.pageOf(item).flatMap(this::find);
     }
 }

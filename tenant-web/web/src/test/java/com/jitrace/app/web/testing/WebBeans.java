@@ -19,6 +19,7 @@ import com.jitrace.app.web.publicpage.SecretLinkFilter;
 import com.jitrace.app.web.publicpage.SupplierClaimServlet;
 import com.jitrace.app.web.publicpage.SupplierSheetServlet;
 import com.jitrace.app.web.publicpage.ThirdPartyCodeLookup;
+import com.jitrace.app.web.publicpage.VerdictJsonAnswers;
 import com.jitrace.app.web.publicpage.script.LanguageFileServlet;
 import com.jitrace.app.web.publicpage.trust.LegalServlet;
 import com.jitrace.app.web.rest.OpenApiServlet;
@@ -92,7 +93,8 @@ public final class WebBeans implements Extension {
             SupportAccessFilter.class,
             SecurityFilter.class,
             StaticFiles.class,
-            Templates.class);
+            Templates.class,
+            VerdictJsonAnswers.class);
 
     private static final List<String> PACKAGE_PRIVATE = List.of(
             "publicpage.ProofOfWorkGuard",

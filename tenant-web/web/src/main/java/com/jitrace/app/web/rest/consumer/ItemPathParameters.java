@@ -1,5 +1,6 @@
 package com.jitrace.app.web.rest.consumer;
 
+import com.jitrace.app.web.publicpage.VerdictQuery;
 import com.jitrace.app.web.rest.RequestValidation;
 import jakarta.ws.rs.PathParam;
 import java.util.Optional;
@@ -7,8 +8,6 @@ import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 
 /** The item in a resource's address. */
 public class ItemPathParameters {
-    /** Stands for "no GTIN" in the address, for codes whose page is /c/…. */
-    private static final String NO_GTIN = "0".repeat(14);
 
     @PathParam("gtin")
     @Parameter(description = "14 digits; fourteen zeros for a code without a GTIN")
@@ -24,7 +23,7 @@ public class ItemPathParameters {
 
     /** Empty for a code without a GTIN. */
     Optional<String> namedGtin() {
-        return Optional.of(gtin).filter(given -> !given.equals(NO_GTIN));
+        return VerdictQuery.namedGtin(gtin);
     }
 
     String serial() {

@@ -1,35 +1,19 @@
 package com.jitrace.app.web.rest.consumer;
 
-import com.jitrace.app.consumer.availability.ScanVerdictService;
-import com.jitrace.app.consumer.scananalysis.CheckVisitorData;
-import com.jitrace.app.consumer.verification.ConsumerPlaceCodeParser;
-import com.jitrace.app.consumer.verification.ProvableVerdict;
-import com.jitrace.app.consumer.verification.Verdict;
-import com.jitrace.app.consumer.verification.VerdictJson;
-import com.jitrace.app.consumer.verification.VerdictProofBuilder;
 import com.jitrace.app.consumer.verification.VerdictResponse;
-import com.jitrace.app.consumer.verification.VerdictState;
-import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
 import com.jitrace.app.geo.Cities;
 import com.jitrace.app.geo.Countries;
-import com.jitrace.app.geo.NearestTownFinder;
 import com.jitrace.app.geo.UnresolvedPlaceInput;
-import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.account.ApiKeyScope;
-import com.jitrace.app.text.Language;
-import com.jitrace.app.text.Languages;
-import com.jitrace.app.web.publicpage.PassportLinks;
+import com.jitrace.app.web.publicpage.VerdictJsonAnswers;
+import com.jitrace.app.web.publicpage.VerdictQuery;
 import com.jitrace.app.web.rest.OpenToUnknownFields;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
-import com.jitrace.app.web.security.address.ClientAddress;
-import com.jitrace.app.web.security.address.GeolocationSources;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -43,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -55,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 @Produces("application/json")
 @ApplicationScoped
 public class ItemVerdictsResource {
-    private static final String REGION = "[A-Z]{2}-[A-Z0-9]{1,3}";
 
     @Schema(description = "A region, a division, the cities near a position, or a name; coordinates are not accepted")
     public record PlaceCheck(
@@ -81,18 +63,12 @@ public class ItemVerdictsResource {
     }
 
     @Inject
-    private ScanVerdictService scanVerdictService;
-
-    @Inject
-    private VerdictProofBuilder verdictProofBuilder;
-
-    @Inject
-    private GuessProofOfWork guessProofOfWork;
+    private VerdictJsonAnswers verdictJsonAnswers;
 
     @Inject
     private HttpServletRequest http;
 
-    /** A label's address is forwarded here with its whole query, such as {@code format=json} or GS1's attributes. */
+    /** A program may pass on the whole query of a label's address, such as GS1's attributes. */
     @GET
     @OpenToUnknownFields
     @Operation(operationId = "getVerdict", summary = "Get the verdict on a code, with its proof", description = """
@@ -177,17 +153,8 @@ public class ItemVerdictsResource {
                     @Nullable
                     String data,
             @QueryParam("c") @Parameter(description = "The signature in the link of an NFC tap") @Nullable String mac) {
-        UnaryOperator<CheckVisitorData> tapping =
-                visit -> data == null || mac == null || !http.getMethod().equals("GET")
-                        ? visit
-                        : visit.withTap(scanVerdictService.redeemTap(address.serial(), data, mac, visit));
         address.refuseMalformedGtin();
-        CheckLocation location = location(
-                        Optional.ofNullable(region),
-                        Optional.ofNullable(division),
-                        Optional.ofNullable(near).map(codes -> List.of(codes.split(",", -1))))
-                .orElse(CheckLocation.NONE);
-        return answer(address, location, Optional.ofNullable(language), tapping);
+        return answer(address, VerdictQuery.of(region, division, near, language, data, mac));
     }
 
     @POST
@@ -218,32 +185,9 @@ public class ItemVerdictsResource {
     @APIResponseSchema(value = VerdictResponse.class, responseCode = "200")
     public Response check(@BeanParam ItemPathParameters address, PlaceCheck request) {
         address.refuseMalformedGtin();
-        CheckLocation location = location(request.region(), request.division(), request.near())
+        CheckLocation location = VerdictQuery.location(request.region(), request.division(), request.near())
                 .orElseGet(() -> CheckLocation.named(area(RequestValidation.text(request.city(), "city"))));
-        return answer(address, location, Optional.empty(), UnaryOperator.identity());
-    }
-
-    /** Empty if the request has none of the three. */
-    private static Optional<CheckLocation> location(
-            Optional<String> region, Optional<String> division, Optional<List<String>> near) {
-        if (near.isPresent()) {
-            return Optional.of(ConsumerPlaceCodeParser.near(near.get())
-                    .orElseThrow(() -> RequestValidation.refuse(
-                            "DIVISION",
-                            "\"near\" takes 1 to " + NearestTownFinder.CITIES_MAX
-                                    + " codes of prefectures, towns or regions, like CN-4405.")));
-        } else if (region.isPresent() && !region.get().matches(REGION) && !Countries.known(region.get())) {
-            throw RequestValidation.refuse("REGION", "The region must be an ISO 3166-2 code like DE-HH.");
-        } else if (division.isEmpty()) {
-            return region.map(CheckLocation::named);
-        }
-        return Optional.of(
-                ConsumerPlaceCodeParser.ofDivision(division.get())
-                        .filter(named -> AreaHierarchy.contains(region.orElse("*"), named.area()))
-                        .orElseThrow(
-                                () -> RequestValidation.refuse(
-                                        "DIVISION",
-                                        "The division must be the code of a prefecture, county or town like CN-4405, in the region if one is sent.")));
+        return answer(address, VerdictQuery.at(location));
     }
 
     private static String area(String city) {
@@ -271,31 +215,8 @@ public class ItemVerdictsResource {
         return regions.get(0);
     }
 
-    private Response answer(
-            ItemPathParameters address,
-            CheckLocation location,
-            Optional<String> language,
-            UnaryOperator<CheckVisitorData> tapping) {
-        ProvableVerdict answer = scanVerdictService.checkToProve(
-                address.namedGtin(),
-                address.serial(),
-                location,
-                tapping.apply(CheckVisitorData.of(http.getMethod(), ClientAddress.of(http), http::getHeader)
-                        .withGuess(GeolocationSources.guess(http))));
-        Verdict verdict = answer.verdict();
-        if (verdict.state() == VerdictState.UNKNOWN && !verdict.isGuessable()) {
-            guessProofOfWork.unknownCode(address.serial());
-        }
-        String json = VerdictJson.text(
-                verdict,
-                verdictProofBuilder.prove(answer),
-                language.flatMap(Languages::ofConsumer).orElse(Language.ENGLISH));
-        if (http.getAttribute(PassportLinks.FORWARDED_PASSPORT) instanceof JsonObject passport) {
-            JsonObjectBuilder both = JsonFactory.object();
-            passport.forEach(both::add);
-            JsonFactory.read(json).forEach(both::add);
-            json = both.build().toString();
-        }
+    private Response answer(ItemPathParameters address, VerdictQuery query) {
+        String json = verdictJsonAnswers.json(http, address.namedGtin(), address.serial(), query);
         // bytes have a known length, so they are sent at once and not in chunks
         return Response.ok(json.getBytes(StandardCharsets.UTF_8)).build();
     }

@@ -4,6 +4,7 @@ import com.jitrace.app.consumer.ownership.FirstOwnerClaimService;
 import com.jitrace.app.consumer.ownership.OwnableItem;
 import com.jitrace.app.consumer.ownership.PurchaseDetails;
 import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.web.rest.GuessProofOfWork;
 import com.jitrace.app.web.rest.RequestValidation;
 import com.jitrace.app.web.rest.RequestWithAlternatives;
 import com.jitrace.app.web.security.operation.RequiredApiScope;

@@ -5,6 +5,7 @@ import com.jitrace.app.consumer.ownership.OwnerKeyRecoveryCase;
 import com.jitrace.app.consumer.ownership.OwnerKeyRecoveryService;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.organisation.account.ApiKeyScope;
+import com.jitrace.app.web.rest.GuessProofOfWork;
 import com.jitrace.app.web.security.operation.RequiredApiScope;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;

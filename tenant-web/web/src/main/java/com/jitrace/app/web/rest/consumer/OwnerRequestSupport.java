@@ -6,6 +6,7 @@ import com.jitrace.app.consumer.ownership.OwnerRequestRefusalReason;
 import com.jitrace.app.consumer.ownership.OwnerRequestResult;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.text.Texts;
+import com.jitrace.app.web.rest.GuessProofOfWork;
 import com.jitrace.app.web.security.Problem;
 import com.jitrace.app.web.security.RestExceptionMapper;
 import jakarta.enterprise.context.Dependent;

@@ -1,4 +1,4 @@
-package com.jitrace.app.web.rest.consumer;
+package com.jitrace.app.web.rest;
 
 import com.jitrace.app.consumer.ownership.HiddenCodeUseCounter;
 import com.jitrace.app.consumer.ownership.OwnableItem;
@@ -57,7 +57,7 @@ public class GuessProofOfWork {
      *
      * @param key the public key for which the code was typed, or ""
      */
-    <T> OwnerRequestResult<T> hiddenCode(
+    public <T> OwnerRequestResult<T> hiddenCode(
             OwnableItem item, String typed, String key, Supplier<OwnerRequestResult<T>> attempt) {
         String from = ClientAddress.of(http);
         demand(hiddenCodes.ask(from, item.id(), solution()), "Too many wrong hidden codes", "Wait one minute.");
