@@ -3,7 +3,7 @@ package com.jitrace.app.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.RecallInForce;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.exchange.route.IntegrationRouteControlService;
 import com.jitrace.app.exchange.route.IntegrationRouteForm;
@@ -200,7 +200,7 @@ class RestoreIT extends RestoreFixture {
         return new RecallStatement(scope, Optional.of("safety"), Optional.of("d".repeat(64)));
     }
 
-    private static Optional<Verdict.Recall> recallOf(String ref, int index) {
+    private static Optional<RecallInForce> recallOf(String ref, int index) {
         return APPLICATION
                 .the(VerdictService.class)
                 .verify(TestCodes.of(ref).item(index).code().value())

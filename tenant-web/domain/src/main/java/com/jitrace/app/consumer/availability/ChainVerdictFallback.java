@@ -1,5 +1,6 @@
 package com.jitrace.app.consumer.availability;
 
+import com.jitrace.app.consumer.verification.RecallInForce;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.goods.code.Code;
@@ -54,8 +55,8 @@ class ChainVerdictFallback {
 
     /** @param located empty if only its batch is known */
     private Verdict judge(Verdict asked, ChainStateItem item, Optional<IssuedItem> located) {
-        Optional<Verdict.Recall> recall =
-                item.recallScope().map(scope -> asked.recall().orElseGet(() -> new Verdict.Recall(scope, "", "", "")));
+        Optional<RecallInForce> recall =
+                item.recallScope().map(scope -> asked.recall().orElseGet(() -> new RecallInForce(scope, "", "", "")));
         Verdict known = withoutItem(asked, item.brand(), recall);
         if (recall.isPresent()) {
             return known.with(VerdictState.RECALLED, status("recalled"));
@@ -85,7 +86,7 @@ class ChainVerdictFallback {
         return withoutItem(asked, "", Optional.empty());
     }
 
-    private static Verdict withoutItem(Verdict asked, String brand, Optional<Verdict.Recall> recall) {
+    private static Verdict withoutItem(Verdict asked, String brand, Optional<RecallInForce> recall) {
         return Verdict.withoutItem(
                 VerdictState.UNAVAILABLE,
                 asked.code(),

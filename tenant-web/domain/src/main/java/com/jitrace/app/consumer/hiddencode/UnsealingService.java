@@ -9,8 +9,8 @@ import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.OpenedItemRepository;
 import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.consumer.unsealing.UnsealingWithdrawnEvent;
+import com.jitrace.app.consumer.verification.ItemStanding;
 import com.jitrace.app.consumer.verification.RecordedCityName;
-import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.geo.CheckLocation;
@@ -67,7 +67,7 @@ class UnsealingService {
      */
     boolean record(OwnableItem item, CheckLocation location, CheckVisitorData visit) {
         countIfUsedAgain(item, location, visit);
-        Verdict.Standing standing = item.verdict().standing();
+        ItemStanding standing = item.verdict().standing();
         if (standing.seal().isIntact()
                 && WITH_BUYERS.contains(standing.status())
                 && !item.verdict().isLostOrStolen()) {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param possibleRecalls where the item is not looked up: those that the consumer must compare with it
  */
 public record ExpectedLabelContent(
-        LotDates days, Optional<ProductData> asReleased, LocalDate today, List<Verdict.Recall> possibleRecalls) {
+        LotDates days, Optional<ProductData> asReleased, LocalDate today, List<RecallInForce> possibleRecalls) {
     public static final ExpectedLabelContent NONE =
             new ExpectedLabelContent(LotDates.NONE, Optional.empty(), LocalDate.EPOCH);
 

@@ -62,12 +62,12 @@ class GuessableSerialVerdictService {
         Organisation named = organisationDirectory.find(brand).orElseThrow();
         return databases.readOnly(brand, () -> {
             Product product = productRepository.find(productId).orElseThrow();
-            List<Verdict.Recall> recalls = readModelQueries.recallsInForce().stream()
+            List<RecallInForce> recalls = readModelQueries.recallsInForce().stream()
                     .filter(flag -> concerns(flag.target(), productId))
                     .map(flag -> recall(flag, product))
                     .distinct()
                     .toList();
-            Optional<Verdict.Recall> whole = recalls.stream()
+            Optional<RecallInForce> whole = recalls.stream()
                     .filter(recall -> recall.scope().equals("product"))
                     .findAny();
             return new Verdict(
@@ -84,7 +84,7 @@ class GuessableSerialVerdictService {
                     Optional.empty(),
                     whole,
                     PlaceComparison.NONE,
-                    Verdict.Standing.NONE,
+                    ItemStanding.NONE,
                     unknown.record(),
                     new ExpectedLabelContent(
                             LotDates.NONE, Optional.empty(), LocalDate.EPOCH, whole.isPresent() ? List.of() : recalls),
@@ -126,7 +126,7 @@ class GuessableSerialVerdictService {
         };
     }
 
-    private Verdict.Recall recall(CertifiedRecall flag, Product product) {
+    private RecallInForce recall(CertifiedRecall flag, Product product) {
         Optional<RecallNotice> notice =
                 chainReferencedDocumentRepository.document(flag.doc()).map(RecallNotice::of);
         String subject = switch (flag.target().scope()) {
@@ -134,7 +134,7 @@ class GuessableSerialVerdictService {
             case "lot" -> sharedVerdictFactsReader.lot(flag.target().target()).label();
             default -> "";
         };
-        return new Verdict.Recall(
+        return new RecallInForce(
                 flag.target().scope(),
                 subject,
                 notice.map(RecallNotice::reason).orElse(flag.reason()),

@@ -120,7 +120,7 @@ class ItemFactsReader {
         SharedVerdictFactsReader.LotFacts lot = sharedVerdictFactsReader.lot(state.lot());
         Optional<Product> product = batch.product();
         ItemHistoryReader.Journey opened = history.journey(recorded.steps(), brandParty);
-        List<Verdict.Step> journey = opened.steps();
+        List<DatedJourneyStep> journey = opened.steps();
         ProjectionProgress.Block asOf = progress.completeAt(cursor);
         LicenceAndAuthorisationCache.Rights inForce = licenceAndAuthorisationCache.at(item.brand(), cursor);
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
@@ -187,7 +187,7 @@ class ItemFactsReader {
     }
 
     /** The chain has an item as released from its first parts on, but its brand may not sell it before it is complete and checked. */
-    private boolean isUnfinished(IssuedItem item, ItemState state, List<Verdict.Step> journey, PartyId brandParty) {
+    private boolean isUnfinished(IssuedItem item, ItemState state, List<DatedJourneyStep> journey, PartyId brandParty) {
         return state.status().equals(ItemState.RELEASED)
                 && state.custody().holder().equals(brandParty)
                 && journey.stream().anyMatch(step -> step.event().act().equals("commission"))
@@ -199,9 +199,9 @@ class ItemFactsReader {
                                 why == MovementRefusalReason.UNCHECKED || why == MovementRefusalReason.INCOMPLETE);
     }
 
-    private Optional<ProductData> asReleased(Optional<Product> product, List<Verdict.Step> journey) {
+    private Optional<ProductData> asReleased(Optional<Product> product, List<DatedJourneyStep> journey) {
         return journey.stream()
-                .map(Verdict.Step::event)
+                .map(DatedJourneyStep::event)
                 .filter(event -> event.act().equals("release") || event.act().equals("commission"))
                 .reduce((earlier, later) -> later)
                 .flatMap(release ->

@@ -58,7 +58,7 @@ class ItemHistoryReader {
     }
 
     /** @param openings of the steps' commitments by commitment, unless they were erased */
-    record Journey(List<Verdict.Step> steps, Map<String, CommitmentOpening> openings) {}
+    record Journey(List<DatedJourneyStep> steps, Map<String, CommitmentOpening> openings) {}
 
     JourneyCache.ItemAtCursor recorded(IssuedItem item, ProjectionProgress.Progress progress) {
         return journeyCache.of(item.brand(), new ItemReference(item.ref().value(), item.index()), progress.dueHeight());
@@ -80,7 +80,7 @@ class ItemHistoryReader {
                         ? known
                         : commitmentOpeningRepository.findAll(commitments))
                 .stream().collect(Collectors.toMap(CommitmentOpening::commitment, opening -> opening));
-        List<Verdict.Step> steps = new ArrayList<>();
+        List<DatedJourneyStep> steps = new ArrayList<>();
         String region = events.stream()
                 .map(ItemJourneyStep::region)
                 .filter(named -> !named.isEmpty())
@@ -89,7 +89,7 @@ class ItemHistoryReader {
         for (ItemJourneyStep event : events) {
             region = event.region().isEmpty() ? region : event.region();
             Optional<CommitmentOpening> opening = Optional.ofNullable(openings.get(event.opening()));
-            steps.add(new Verdict.Step(
+            steps.add(new DatedJourneyStep(
                     event,
                     opening.map(opened -> opened.text("city")).orElse(""),
                     event.author().equals(brandParty),
@@ -109,11 +109,12 @@ class ItemHistoryReader {
                 : LocalDate.parse(sealed);
     }
 
-    Optional<Verdict.Sale> sale(List<Verdict.Step> journey, String status) {
+    Optional<Verdict.Sale> sale(List<DatedJourneyStep> journey, String status) {
         if (!status.equals(ItemState.SOLD)) {
             return Optional.empty();
         }
-        List<ItemJourneyStep> events = journey.stream().map(Verdict.Step::event).toList();
+        List<ItemJourneyStep> events =
+                journey.stream().map(DatedJourneyStep::event).toList();
         List<ItemJourneyStep> purchases = ItemOwnership.purchases(events);
         // sales before the claim of an unsold item were taken back; its own place stands right before it
         long from = events.stream()
@@ -131,7 +132,7 @@ class ItemHistoryReader {
     }
 
     /** The row counts, because it is written at once. The chain stands in for one that a restore has lost. */
-    SealStatus seal(IssuedItem item, List<Verdict.Step> journey) {
+    SealStatus seal(IssuedItem item, List<DatedJourneyStep> journey) {
         return new SealStatus(
                 true,
                 openedItemRepository
@@ -145,7 +146,7 @@ class ItemHistoryReader {
                                         step.event().blockTime(), step.day().toString(), step.area(), ""))));
     }
 
-    Optional<Verdict.Recall> recall(
+    Optional<RecallInForce> recall(
             IssuedItem item, Optional<Product> product, String lotLabel, List<CertifiedRecall> flags) {
         if (flags.isEmpty()) {
             return Optional.empty();
@@ -153,7 +154,7 @@ class ItemHistoryReader {
         CertifiedRecall flag = flags.get(flags.size() - 1);
         Optional<RecallNotice> notice =
                 chainReferencedDocumentRepository.document(flag.doc()).map(RecallNotice::of);
-        return Optional.of(new Verdict.Recall(
+        return Optional.of(new RecallInForce(
                 flag.target().scope(),
                 subject(flag.target(), item, product, lotLabel),
                 notice.map(RecallNotice::reason).orElse(flag.reason()),

@@ -37,9 +37,9 @@ class ProofDataReader {
     }
 
     ProofData of(IssuedItem item, ItemFactsReader.Gathered gathered) {
-        List<Verdict.Step> journey = gathered.journey().steps();
+        List<DatedJourneyStep> journey = gathered.journey().steps();
         SortedSet<String> units = journey.stream()
-                .map(Verdict.Step::event)
+                .map(DatedJourneyStep::event)
                 .flatMap(event -> Stream.of(event.packedIn(), event.viaUnit()))
                 .filter(unit -> !unit.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -26,8 +26,8 @@ class RecordFreshnessReader {
         this.chainAvailability = chainAvailability;
     }
 
-    Verdict.Record of(List<String> waiting, ProjectionProgress.Block asOf, long now) {
-        return new Verdict.Record(
+    RecordFreshness of(List<String> waiting, ProjectionProgress.Block asOf, long now) {
+        return new RecordFreshness(
                 asOf.height(),
                 asOf.time(),
                 now,

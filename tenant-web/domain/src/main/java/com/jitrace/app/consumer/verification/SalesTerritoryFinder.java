@@ -63,15 +63,15 @@ public record SalesTerritoryFinder(
     }
 
     /** By the authorisations alone. */
-    ItemExpectedLocation wayOf(ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark) {
+    ItemExpectedLocation wayOf(ItemState state, List<DatedJourneyStep> journey, boolean missing, GoodsMarkKind mark) {
         PartnerTerritory territory = PartnerTerritory.of(authorisations.of(holderOf(state)), List.of());
         return wayOf(state, journey, missing, mark, new Holder(territory, 0, false, false));
     }
 
     ItemExpectedLocation wayOf(
-            ItemState state, List<Verdict.Step> journey, boolean missing, GoodsMarkKind mark, Holder known) {
+            ItemState state, List<DatedJourneyStep> journey, boolean missing, GoodsMarkKind mark, Holder known) {
         PartyId holder = holderOf(state);
-        Optional<Verdict.Step> last = IntStream.range(0, journey.size())
+        Optional<DatedJourneyStep> last = IntStream.range(0, journey.size())
                 .filter(at -> tellsWhereItIs(journey, at, state))
                 .mapToObj(journey::get)
                 .reduce((earlier, later) -> later);
@@ -90,7 +90,7 @@ public record SalesTerritoryFinder(
                     mark);
         }
         Optional<ItemJourneyStep> shipment = journey.stream()
-                .map(Verdict.Step::event)
+                .map(DatedJourneyStep::event)
                 .filter(event -> event.act().equals("ship") && event.toParty().equals(holder) && !event.isToItself())
                 .reduce((earlier, later) -> later);
         Set<String> whenShipped = shipment.map(event -> known.territory().at(productId, event.happenedAt()))
@@ -122,7 +122,7 @@ public record SalesTerritoryFinder(
      * Whether a step's place is one of the item's channel. Where a buyer opened it is not, nor is the place of a record that was taken back or of a sale
      * that has been undone: diverted goods would fit there.
      */
-    private static boolean tellsWhereItIs(List<Verdict.Step> journey, int at, ItemState state) {
+    private static boolean tellsWhereItIs(List<DatedJourneyStep> journey, int at, ItemState state) {
         ItemJourneyStep event = journey.get(at).event();
         if (event.region().isEmpty()
                 || journey.get(at).aboutSeal().isPresent()
@@ -134,14 +134,14 @@ public record SalesTerritoryFinder(
         return at + 1 == journey.size() || !undoes(journey, at + 1);
     }
 
-    private static boolean undoes(List<Verdict.Step> journey, int at) {
+    private static boolean undoes(List<DatedJourneyStep> journey, int at) {
         return journey.get(at).event().act().equals("correct")
                 || (journey.get(at).event().isOrderOfTheBrand()
                         && stepsOnBehalf(journey).isRestoration(at));
     }
 
     /** Whether the brand has ordered it back with all the stock of an ended partner, which may have sold it long ago. */
-    private static boolean wasReclaimed(List<Verdict.Step> journey) {
+    private static boolean wasReclaimed(List<DatedJourneyStep> journey) {
         for (int at = journey.size() - 1; at >= 0; at--) {
             ItemJourneyStep event = journey.get(at).event();
             if (event.act().equals("ship") && (event.isOrderOfTheBrand() || !event.isToItself())) {
@@ -151,9 +151,9 @@ public record SalesTerritoryFinder(
         return false;
     }
 
-    private static MovementOnBehalfDetector stepsOnBehalf(List<Verdict.Step> journey) {
+    private static MovementOnBehalfDetector stepsOnBehalf(List<DatedJourneyStep> journey) {
         return new MovementOnBehalfDetector(
-                journey.stream().map(Verdict.Step::event).toList());
+                journey.stream().map(DatedJourneyStep::event).toList());
     }
 
     /** Whether the goods were delivered after somebody else than their holder recorded a place. */

@@ -62,7 +62,7 @@ public final class SampleVerdicts {
                 known ? subject.inside() : List.of(),
                 state == VerdictState.SOLD ? Optional.of(new Verdict.Sale(day, CITY, REGION)) : Optional.empty(),
                 state == VerdictState.RECALLED
-                        ? Optional.of(new Verdict.Recall(
+                        ? Optional.of(new RecallInForce(
                                 "product",
                                 subject.product().map(ProductData::name).orElse(subject.brand()),
                                 "…",
@@ -70,19 +70,18 @@ public final class SampleVerdicts {
                         : Optional.empty(),
                 checked ? PlaceComparison.at(state == VerdictState.MATCH ? REGION : ELSEWHERE) : PlaceComparison.NONE,
                 standing(state, month, new ItemUnsealing(now, day, REGION, "")),
-                new Verdict.Record(0, 0, now, List.of()),
+                new RecordFreshness(0, 0, now, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);
     }
 
-    private static Verdict.Standing standing(VerdictState state, String month, ItemUnsealing unsealing) {
+    private static ItemStanding standing(VerdictState state, String month, ItemUnsealing unsealing) {
         return switch (state) {
-            case REPEATED -> new Verdict.Standing(ItemState.RELEASED, "", CHECKS, REGIONS, month, 0);
-            case SOLD -> new Verdict.Standing(ItemState.SOLD, "", 1, 1, month, 1);
+            case REPEATED -> new ItemStanding(ItemState.RELEASED, "", CHECKS, REGIONS, month, 0);
+            case SOLD -> new ItemStanding(ItemState.SOLD, "", 1, 1, month, 1);
             case OPENED ->
-                new Verdict.Standing(
-                        ItemState.RELEASED, "", 1, 1, month, 0, new SealStatus(true, Optional.of(unsealing)));
-            default -> Verdict.Standing.NONE;
+                new ItemStanding(ItemState.RELEASED, "", 1, 1, month, 0, new SealStatus(true, Optional.of(unsealing)));
+            default -> ItemStanding.NONE;
         };
     }
 

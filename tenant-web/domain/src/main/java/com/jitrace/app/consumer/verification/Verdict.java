@@ -1,24 +1,17 @@
 package com.jitrace.app.consumer.verification;
 
-import com.jitrace.app.consumer.scananalysis.CheckHistory;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
-import com.jitrace.app.consumer.unsealing.SealStatus;
-import com.jitrace.app.consumer.unsealing.UnsealingObservation;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.goods.catalogue.ProductData;
 import com.jitrace.app.goods.code.IssuedItem;
 import com.jitrace.app.supply.assembly.PublicPartView;
-import com.jitrace.app.supply.recall.RecallNotice;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemOwnership;
-import com.jitrace.app.text.Texts;
 import com.jitrace.chain.merkle.Hash;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,13 +42,13 @@ public record Verdict(
         String domain,
         Optional<ProductData> product,
         List<Reason> reasons,
-        List<Step> journey,
+        List<DatedJourneyStep> journey,
         List<PublicPartView> inside,
         Optional<Sale> sale,
-        Optional<Recall> recall,
+        Optional<RecallInForce> recall,
         PlaceComparison comparison,
-        Standing standing,
-        Record record,
+        ItemStanding standing,
+        RecordFreshness record,
         ExpectedLabelContent label,
         PackVerdictReasons packs) {
     public Verdict {
@@ -65,7 +58,7 @@ public record Verdict(
     }
 
     public static Verdict withoutItem(
-            VerdictState state, String code, String brand, Optional<Recall> recall, long now) {
+            VerdictState state, String code, String brand, Optional<RecallInForce> recall, long now) {
         return new Verdict(
                 state,
                 code,
@@ -79,8 +72,8 @@ public record Verdict(
                 Optional.empty(),
                 recall,
                 PlaceComparison.NONE,
-                Standing.NONE,
-                new Record(0, 0, now, List.of()),
+                ItemStanding.NONE,
+                new RecordFreshness(0, 0, now, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);
     }
@@ -157,8 +150,8 @@ public record Verdict(
                 Optional.empty(),
                 Optional.empty(),
                 comparison,
-                Standing.NONE,
-                new Record(0, 0, 0, List.of()),
+                ItemStanding.NONE,
+                new RecordFreshness(0, 0, 0, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);
     }
@@ -200,40 +193,6 @@ public record Verdict(
     public record Reason(Question question, Answer answer, String detail, String argument) {}
 
     /**
-     * One recorded event.
-     *
-     * @param event the certified event
-     * @param city opened from its commitment, or ""
-     * @param byBrand whether the brand itself recorded it; otherwise an authorised partner did
-     * @param day at its place
-     */
-    public record Step(ItemJourneyStep event, String city, boolean byBrand, LocalDate day) {
-        /** Whether this step of a journey is a shipment that its sender corrected at once. */
-        public static boolean isTakenBack(List<Step> steps, int at) {
-            ItemJourneyStep event = steps.get(at).event();
-            return event.act().equals("ship")
-                    && at + 1 < steps.size()
-                    && steps.get(at + 1).event().act().equals("correct")
-                    && steps.get(at + 1).event().author().equals(event.author());
-        }
-
-        /** What it says of the item's seal, if anything. */
-        public Optional<UnsealingObservation> aboutSeal() {
-            return UnsealingObservation.of(event, byBrand);
-        }
-
-        /** The division of its city, if that is a known one. */
-        public Optional<String> division() {
-            return city.isEmpty() ? Optional.empty() : AdministrativeDivisions.of(event.region(), city);
-        }
-
-        /** Its division or else its region; "" without a place. */
-        public String area() {
-            return division().orElse(AreaHierarchy.fromChain(event.region()));
-        }
-    }
-
-    /**
      * A recorded sale.
      *
      * @param day ISO 8601, at its place
@@ -256,115 +215,6 @@ public record Verdict(
         }
     }
 
-    /**
-     * A recall in force.
-     *
-     * @param scope product, lot, batch, unit or items
-     * @param subject name of the product, label of the lot, or the batch's ref; "" for a unit
-     * @param reason what is wrong, in the brand's words
-     * @param remedy what to do, in the brand's words
-     * @param translations by the language's tag
-     */
-    public record Recall(
-            String scope, String subject, String reason, String remedy, Map<String, RecallNotice> translations) {
-        public Recall(String scope, String subject, String reason, String remedy) {
-            this(scope, subject, reason, remedy, Map.of());
-        }
-
-        /** Whether only the chain's short code is at hand in place of the brand's words. */
-        boolean lacksWords() {
-            return remedy.isEmpty() && reason.matches("[a-z0-9-]*");
-        }
-
-        Recall in(Texts reader) {
-            return reader.pick(translations.keySet(), reason + remedy)
-                    .map(translations::get)
-                    .map(words -> new Recall(scope, subject, words.reason(), words.remedy()))
-                    .orElse(this);
-        }
-    }
-
-    /**
-     * The item's status and its checks.
-     *
-     * @param status in the record, or "" without an item
-     * @param lot its label, or ""
-     * @param checks how often the code was checked
-     * @param regions number of different regions that were chosen
-     * @param firstCheck its day, or only its month, ISO 8601; or ""
-     * @param checksSinceSale 0 for an item that is not sold
-     */
-    public record Standing(
-            String status,
-            String lot,
-            int checks,
-            int regions,
-            String firstCheck,
-            int checksSinceSale,
-            SealStatus seal) {
-        /** From this number on, checks are more than a buyer and a few friends make. */
-        static final int MANY_CHECKS = 6;
-
-        /** For a verdict without an item. */
-        public static final Standing NONE = new Standing("", "", 0, 0, "", 0);
-
-        /** For a product whose hidden codes do not mean "opened". */
-        public Standing(String status, String lot, int checks, int regions, String firstCheck, int checksSinceSale) {
-            this(status, lot, checks, regions, firstCheck, checksSinceSale, SealStatus.UNWATCHED);
-        }
-
-        public String firstMonth() {
-            return CheckHistory.month(firstCheck);
-        }
-    }
-
-    /**
-     * The state of the read model from which the verdict comes.
-     *
-     * @param height of the last certified block in the read model; 0 = none
-     * @param blockTime of that block, milliseconds since 1970, UTC
-     * @param checkedAt milliseconds since 1970, UTC
-     * @param waiting acts of the brand about this item that are not certified yet
-     * @param still whether the network certifies no blocks at the moment
-     */
-    public record Record(long height, long blockTime, long checkedAt, List<String> waiting, boolean still) {
-        /** From this age on, the page shows the age of the record. An idle chain certifies a block every minute. */
-        public static final long AGE_SAID_MILLIS = 120_000;
-
-        /** From this age on, no verdict is green. */
-        public static final long STALE_MILLIS = 600_000;
-
-        private static final long SECOND_MILLIS = 1_000;
-        private static final long MINUTE_MILLIS = 60_000;
-
-        public Record {
-            waiting = List.copyOf(waiting);
-        }
-
-        /** With a network that certifies blocks. */
-        public Record(long height, long blockTime, long checkedAt, List<String> waiting) {
-            this(height, blockTime, checkedAt, waiting, false);
-        }
-
-        /** Age of the record in whole seconds, 0 when there is none. */
-        public long ageSeconds() {
-            return blockTime == 0 ? 0 : Math.max(0, checkedAt - blockTime) / SECOND_MILLIS;
-        }
-
-        /** Age of the record in whole minutes, 0 when there is none. */
-        public long ageMinutes() {
-            return blockTime == 0 ? 0 : Math.max(0, checkedAt - blockTime) / MINUTE_MILLIS;
-        }
-
-        public boolean ageIsSaid() {
-            return blockTime > 0 && checkedAt - blockTime >= AGE_SAID_MILLIS;
-        }
-
-        public boolean isStale() {
-            return blockTime > 0 && checkedAt - blockTime >= STALE_MILLIS;
-        }
-    }
-
     /** The item's adopted serial, or "". */
     public String serial() {
         return argumentOf(PublicSerialLookup.ADOPTED);
@@ -377,13 +227,14 @@ public record Verdict(
 
     /** The events of the journey. */
     public List<ItemJourneyStep> events() {
-        return journey.stream().map(Step::event).toList();
+        return journey.stream().map(DatedJourneyStep::event).toList();
     }
 
     /** The log indices of the shipments that were not taken back. */
     public List<Long> shipments() {
         return IntStream.range(0, journey.size())
-                .filter(at -> journey.get(at).event().act().equals("ship") && !Step.isTakenBack(journey, at))
+                .filter(at ->
+                        journey.get(at).event().act().equals("ship") && !DatedJourneyStep.isTakenBack(journey, at))
                 .mapToObj(at -> journey.get(at).event().leafIndex())
                 .toList();
     }

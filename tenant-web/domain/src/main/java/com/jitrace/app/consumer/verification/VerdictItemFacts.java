@@ -35,11 +35,11 @@ record VerdictItemFacts(
         String lot,
         boolean retired,
         Optional<ProductData> sheet,
-        List<Verdict.Step> journey,
+        List<DatedJourneyStep> journey,
         List<PublicPartView> inside,
         boolean held,
         Optional<Verdict.Sale> sale,
-        Optional<Verdict.Recall> recall,
+        Optional<RecallInForce> recall,
         ItemExpectedLocation way,
         Set<String> markets,
         CheckHistory history,
@@ -47,14 +47,14 @@ record VerdictItemFacts(
         String builtInto,
         boolean supplied,
         ExpectedLabelContent label,
-        Verdict.Record record,
+        RecordFreshness record,
         SealStatus seal) {
     String status() {
         return state.status();
     }
 
     Optional<ItemOwnership> owner() {
-        return ItemOwnership.of(journey.stream().map(Verdict.Step::event).toList());
+        return ItemOwnership.of(journey.stream().map(DatedJourneyStep::event).toList());
     }
 
     boolean isStolen() {
@@ -96,7 +96,7 @@ record VerdictItemFacts(
         return supplied || !status().equals(ItemState.SOLD)
                 ? 0
                 : journey.stream()
-                        .map(Verdict.Step::event)
+                        .map(DatedJourneyStep::event)
                         .filter(event -> !event.prior().status().equals(ItemState.SOLD))
                         .mapToLong(ItemJourneyStep::leafIndex)
                         .max()
@@ -115,8 +115,8 @@ record VerdictItemFacts(
                 way);
     }
 
-    Verdict.Standing standing() {
-        return new Verdict.Standing(
+    ItemStanding standing() {
+        return new ItemStanding(
                 status(),
                 lot,
                 history.checks(),

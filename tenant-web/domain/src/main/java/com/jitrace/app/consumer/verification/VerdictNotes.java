@@ -63,7 +63,7 @@ final class VerdictNotes {
                         .orElseGet(() -> text.say("note.disputed.sale")));
     }
 
-    private String possibleRecall(Verdict.Recall possible) {
+    private String possibleRecall(RecallInForce possible) {
         Object[] words = wording.recall(possible.in(text));
         return text.say(
                 possible.scope().equals("lot") ? "note.recalled-lot" : "note.recalled-some",

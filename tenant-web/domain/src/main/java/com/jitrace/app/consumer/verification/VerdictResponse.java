@@ -304,7 +304,7 @@ public record VerdictResponse(
                     .toList();
         }
 
-        private static VerdictStep of(Verdict.Step step, boolean isMeans) {
+        private static VerdictStep of(DatedJourneyStep step, boolean isMeans) {
             return new VerdictStep(
                     step.event().act(),
                     step.event().blockTime(),
@@ -419,7 +419,7 @@ public record VerdictResponse(
             @Schema(description = "What to do, in the brand's words")
             String remedy) {
 
-        static VerdictRecall of(Verdict.Recall recall) {
+        static VerdictRecall of(RecallInForce recall) {
             return new VerdictRecall(recall.scope(), recall.subject(), recall.reason(), recall.remedy());
         }
     }
@@ -437,7 +437,7 @@ public record VerdictResponse(
             @Schema(description = "Of a sold item: the checks since its sale")
             Optional<Integer> sinceSale) {
 
-        static VerdictChecks of(Verdict.Standing standing) {
+        static VerdictChecks of(ItemStanding standing) {
             return new VerdictChecks(
                     standing.checks(),
                     standing.regions(),

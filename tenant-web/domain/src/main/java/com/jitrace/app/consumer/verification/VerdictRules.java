@@ -308,7 +308,7 @@ record VerdictRules(VerdictState state, List<Reason> reasons) {
         boolean explained = history.mark() == CodeCopyMark.EXPLAINED;
         boolean often = explained
                 ? history.score().total() >= OFTEN_POINTS && history.checks() >= OFTEN_CHECKS
-                : history.checks() >= OFTEN_CHECKS || facts.checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
+                : history.checks() >= OFTEN_CHECKS || facts.checksSinceSale() >= ItemStanding.MANY_CHECKS;
         if (!explained
                 && facts.checksSinceSale() >= OFTEN_CHECKS
                 && history.score().crowdedDays() > 0) {

@@ -96,7 +96,7 @@ record VerdictVariant(String key, String colour) {
         } else if (verdict.isSaid(VerdictRules.SECOND_CLAIMS)) {
             return Optional.of(new VerdictVariant("REPEATED.claims", "amber"));
         } else if (verdict.isSaid(VerdictRules.REPEATED) || verdict.isSaid(VerdictRules.AFTER_SALE)) {
-            boolean sinceSale = verdict.standing().checksSinceSale() >= Verdict.Standing.MANY_CHECKS;
+            boolean sinceSale = verdict.standing().checksSinceSale() >= ItemStanding.MANY_CHECKS;
             return Optional.of(sinceSale ? OFTEN_SINCE_SALE : REPEATED);
         } else if (verdict.isSaid(VerdictRules.TESTER)) {
             return Optional.of(TESTER);

@@ -204,7 +204,7 @@ public final class VerdictWording {
 
     /** What to do. */
     public String advice() {
-        return verdict.recall().filter(Verdict.Recall::lacksWords).isPresent()
+        return verdict.recall().filter(RecallInForce::lacksWords).isPresent()
                 ? text.say("verdict.RECALLED.general.text", verdict.brand())
                 : text.say("verdict." + variant.key() + ".text", values());
     }
@@ -247,7 +247,7 @@ public final class VerdictWording {
 
     /** Whether and when the code was checked before; empty for a code without an item. */
     public Optional<String> earlierChecks() {
-        Verdict.Standing standing = verdict.standing();
+        ItemStanding standing = verdict.standing();
         String first = standing.firstCheck();
         if (standing.checks() == 0 || first.isEmpty()) {
             return Optional.of(text.say("checks.first"))
@@ -263,7 +263,7 @@ public final class VerdictWording {
     private LocalDate localDayOf(LocalDate checked) {
         return verdict.journey().stream()
                 .findFirst()
-                .map(Verdict.Step::day)
+                .map(DatedJourneyStep::day)
                 .filter(checked.plusDays(1)::equals)
                 .orElse(checked);
     }
@@ -302,7 +302,7 @@ public final class VerdictWording {
                 .orElseGet(() -> new Object[] {"", "", ""});
     }
 
-    Object[] recall(Verdict.Recall recall) {
+    Object[] recall(RecallInForce recall) {
         // a restore may have lost the name of a lot; the words for a unit need none
         String scope = recall.subject().isEmpty() ? "unit" : recall.scope();
         return new Object[] {
@@ -312,7 +312,7 @@ public final class VerdictWording {
         };
     }
 
-    private Object[] repeated(Verdict.Standing standing) {
+    private Object[] repeated(ItemStanding standing) {
         String month = standing.firstMonth().isEmpty() ? "" : text.month(YearMonth.parse(standing.firstMonth()));
         return new Object[] {standing.checks(), standing.regions(), month, verdict.brand()};
     }
@@ -337,7 +337,7 @@ public final class VerdictWording {
     }
 
     /** What happened at a step of the journey. */
-    public String act(Verdict.Step step) {
+    public String act(DatedJourneyStep step) {
         return text.say(
                 isPurchase(step)
                         ? "act.purchase"
@@ -348,7 +348,7 @@ public final class VerdictWording {
     }
 
     /** Who stated a step. The brand only carries what an owner signs or says. */
-    public String author(Verdict.Step step) {
+    public String author(DatedJourneyStep step) {
         if (ItemOwnership.ACTS.contains(step.event().act()) || isPurchase(step)) {
             return text.say("journey.owner");
         } else if (step.aboutSeal().equals(Optional.of(UnsealingObservation.OPENED))) {
@@ -357,7 +357,7 @@ public final class VerdictWording {
         return step.byBrand() ? verdict.brand() : text.say("journey.partner");
     }
 
-    private boolean isPurchase(Verdict.Step step) {
+    private boolean isPurchase(DatedJourneyStep step) {
         return ItemOwnership.purchases(verdict.events()).contains(step.event());
     }
 
@@ -396,8 +396,8 @@ public final class VerdictWording {
     }
 
     /** Many checks are stated as a plain number, also where they are no warning. */
-    private String history(String detail, Verdict.Standing standing) {
-        boolean many = detail.equals(VerdictRules.QUIET) && standing.checks() >= Verdict.Standing.MANY_CHECKS;
+    private String history(String detail, ItemStanding standing) {
+        boolean many = detail.equals(VerdictRules.QUIET) && standing.checks() >= ItemStanding.MANY_CHECKS;
         return text.say(
                 "why." + (many ? VerdictRules.REPEATED : detail),
                 standing.checks(),
@@ -414,7 +414,7 @@ public final class VerdictWording {
     public String day(long millis) {
         return day(verdict.journey().stream()
                 .filter(step -> step.event().blockTime() == millis)
-                .map(Verdict.Step::day)
+                .map(DatedJourneyStep::day)
                 .reduce((earlier, later) -> later)
                 .orElseGet(() -> TimeZones.day(millis, "")));
     }

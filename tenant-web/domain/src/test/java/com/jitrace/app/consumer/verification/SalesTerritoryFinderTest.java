@@ -34,7 +34,7 @@ class SalesTerritoryFinderTest {
 
     private final List<CertifiedAuthorisation> authorisations = new ArrayList<>();
     private final List<TerritoryDecision> rows = new ArrayList<>();
-    private final List<Verdict.Step> journey = new ArrayList<>();
+    private final List<DatedJourneyStep> journey = new ArrayList<>();
     private ItemState.Custody custody = new ItemState.Custody(new PartyId("brand"), new PartyId("dealer"), "CN-GD");
     private long confirmedAt;
 
@@ -231,7 +231,7 @@ class SalesTerritoryFinderTest {
         custody = new ItemState.Custody(new PartyId("dealer"), PartyId.NONE, region);
     }
 
-    private Verdict.Step step(int on, String act, String author, String to, String region, String city) {
+    private DatedJourneyStep step(int on, String act, String author, String to, String region, String city) {
         ItemJourneyStep event = new ItemJourneyStep(
                         new ItemJourneyStep.Id(journey.size(), 0),
                         new BatchRef("7F3KQ"),
@@ -241,7 +241,7 @@ class SalesTerritoryFinderTest {
                         new PartyId(author),
                         new PartyId(to))
                 .at(new ItemJourneyStep.Circumstances(0, "CN", region, ""), 1, day(on));
-        return new Verdict.Step(event, city, author.equals("brand"), LocalDate.ofEpochDay(on));
+        return new DatedJourneyStep(event, city, author.equals("brand"), LocalDate.ofEpochDay(on));
     }
 
     private List<String> fitting(int today, String... typed) {

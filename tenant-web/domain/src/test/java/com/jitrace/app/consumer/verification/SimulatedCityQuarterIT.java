@@ -147,7 +147,7 @@ class SimulatedCityQuarterIT {
         ItemState state = ItemState.UNTOLD
                 .withStatus(ItemState.RELEASED)
                 .withCustody(new ItemState.Custody(new PartyId("brand"), dealer, ""));
-        List<Verdict.Step> journey = List.of(new Verdict.Step(
+        List<DatedJourneyStep> journey = List.of(new DatedJourneyStep(
                 new ItemJourneyStep(
                                 new ItemJourneyStep.Id(1, 0), bottle.ref(), 0, 0, "ship", new PartyId("brand"), dealer)
                         .at(new ItemJourneyStep.Circumstances(0, "CN", DISTILLERY, ""), 1, shipped),
@@ -184,7 +184,7 @@ class SimulatedCityQuarterIT {
                 "",
                 false,
                 ExpectedLabelContent.NONE,
-                new Verdict.Record(1, now, now, List.of()),
+                new RecordFreshness(1, now, now, List.of()),
                 SealStatus.UNWATCHED);
     }
 

@@ -192,7 +192,7 @@ class SimulatedQuarterIT {
                         lot.isRecorded()
                                 ? new ItemState.Custody(new PartyId(lot.partner()), PartyId.NONE, "")
                                 : new ItemState.Custody(new PartyId("brand"), new PartyId(lot.partner()), ""));
-        List<Verdict.Step> journey =
+        List<DatedJourneyStep> journey =
                 List.of(lot.isRecorded() ? step(sold ? "sell" : "receive", lot.market()) : step("ship", "FR-CVL"));
         SalesTerritoryFinder territories = new SalesTerritoryFinder(
                 new PartyId("brand"),
@@ -234,12 +234,12 @@ class SimulatedQuarterIT {
                 "Gift set",
                 false,
                 ExpectedLabelContent.NONE,
-                new Verdict.Record(1, now, now, List.of()),
+                new RecordFreshness(1, now, now, List.of()),
                 SealStatus.UNWATCHED);
     }
 
-    private static Verdict.Step step(String act, String region) {
-        return new Verdict.Step(
+    private static DatedJourneyStep step(String act, String region) {
+        return new DatedJourneyStep(
                 new ItemJourneyStep(new ItemJourneyStep.Id(1, 0), BatchRef.NONE, 0, 0, act, PartyId.NONE, PartyId.NONE)
                         .at(new ItemJourneyStep.Circumstances(0, AreaHierarchy.country(region), region, ""), 1, 1),
                 "",

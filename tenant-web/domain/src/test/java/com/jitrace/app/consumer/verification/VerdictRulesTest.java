@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Produces each state by its real cause, and checks the order of precedence. */
 class VerdictRulesTest {
-    private static final Verdict.Recall RECALL = new Verdict.Recall("batch", "7F3KQ", "glass", "bring it back");
+    private static final RecallInForce RECALL = new RecallInForce("batch", "7F3KQ", "glass", "bring it back");
     private static final Verdict.Sale SALE = new Verdict.Sale("2026-11-23", "Hamburg", "DE-HH");
     private static final CheckHistory WORN = new CheckHistory(
             12,
@@ -47,8 +47,8 @@ class VerdictRulesTest {
 
     private String status = ItemState.RELEASED;
     private Optional<Verdict.Sale> sale = Optional.empty();
-    private Optional<Verdict.Recall> recall = Optional.empty();
-    private List<Verdict.Step> journey = List.of(step("release", "FR-GES"));
+    private Optional<RecallInForce> recall = Optional.empty();
+    private List<DatedJourneyStep> journey = List.of(step("release", "FR-GES"));
     private List<CertifiedAuthorisation> sellers = List.of();
     private CheckHistory history = CheckHistory.NONE;
     private Optional<ProductData> sheet = Optional.empty();
@@ -302,9 +302,9 @@ class VerdictRulesTest {
 
     @Test
     void afterTenMinutesWithoutABlockNothingIsGreen() {
-        age = Verdict.Record.STALE_MILLIS - 1;
+        age = RecordFreshness.STALE_MILLIS - 1;
         assertThat(judge("FR-GES").state()).isEqualTo(VerdictState.MATCH);
-        age = Verdict.Record.STALE_MILLIS;
+        age = RecordFreshness.STALE_MILLIS;
         VerdictRules judgement = judge("FR-GES");
         assertThat(judgement.state()).isEqualTo(VerdictState.OPEN);
         assertThat(judgement.reasons()).anySatisfy(reason -> {
@@ -346,7 +346,7 @@ class VerdictRulesTest {
 
     private VerdictRules judge(String region) {
         ItemState state = ItemState.UNTOLD.withStatus(status).withCustodian(new PartyId(holder));
-        Verdict.Record record = new Verdict.Record(1, NOW - age, NOW, List.of());
+        RecordFreshness record = new RecordFreshness(1, NOW - age, NOW, List.of());
         SalesTerritoryFinder territories =
                 new SalesTerritoryFinder(new PartyId("brand"), new ProductId("product"), sheet, sellers, NOW);
         VerdictItemFacts facts = new VerdictItemFacts(
@@ -371,7 +371,7 @@ class VerdictRulesTest {
         return VerdictRules.of(facts, CheckLocation.named(region));
     }
 
-    private static Verdict.Step step(String act, String region) {
+    private static DatedJourneyStep step(String act, String region) {
         ItemJourneyStep event = new ItemJourneyStep(
                         new ItemJourneyStep.Id(1, 0), new BatchRef("7F3KQ"), 0, 9, act, new PartyId("p"), PartyId.NONE)
                 .at(
@@ -379,6 +379,6 @@ class VerdictRulesTest {
                                 0, region.isEmpty() ? "" : region.substring(0, 2), region, ""),
                         1,
                         1);
-        return new Verdict.Step(event, "", true, LocalDate.EPOCH);
+        return new DatedJourneyStep(event, "", true, LocalDate.EPOCH);
     }
 }

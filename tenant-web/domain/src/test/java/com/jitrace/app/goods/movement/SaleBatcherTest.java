@@ -3,6 +3,7 @@ package com.jitrace.app.goods.movement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictService;
 import com.jitrace.app.consumer.verification.VerdictState;
@@ -122,10 +123,10 @@ class SaleBatcherTest {
         assertThat(soldAlone).isEmpty();
         assertThat(results.stream().map(this::author))
                 .containsExactly(till.accountId(), other.accountId(), till.accountId());
-        List<Verdict.Step> steps = IntStream.of(3, 4, 30)
+        List<DatedJourneyStep> steps = IntStream.of(3, 4, 30)
                 .mapToObj(item -> verdict(item).journey().getLast())
                 .toList();
-        assertThat(steps).extracting(Verdict.Step::city).containsExactly("Hamburg", "Hamburg", "Munich");
+        assertThat(steps).extracting(DatedJourneyStep::city).containsExactly("Hamburg", "Hamburg", "Munich");
         assertThat(steps).extracting(step -> step.event().opening()).doesNotHaveDuplicates();
     }
 

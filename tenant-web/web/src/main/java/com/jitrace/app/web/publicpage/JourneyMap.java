@@ -1,6 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
-import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.Cities;
 import java.util.DoubleSummaryStatistics;
@@ -49,9 +49,9 @@ public final class JourneyMap {
 
     public record Marker(Kind kind, String x, String y, String name) {}
 
-    static JourneyMap of(List<Verdict.Step> journey, List<Place> further) {
+    static JourneyMap of(List<DatedJourneyStep> journey, List<Place> further) {
         List<Point> points = journey.stream()
-                .map(Verdict.Step::area)
+                .map(DatedJourneyStep::area)
                 .filter(area -> !area.isEmpty())
                 .map(AdministrativeDivisions::city)
                 .distinct()

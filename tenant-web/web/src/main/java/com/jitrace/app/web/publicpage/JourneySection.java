@@ -1,5 +1,6 @@
 package com.jitrace.app.web.publicpage;
 
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.consumer.verification.PlaceComparisonWording;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictWording;
@@ -41,11 +42,11 @@ public record JourneySection(
     public List<Stop> journey() {
         Texts text = text();
         VerdictWording wording = new VerdictWording(verdict, text);
-        List<Verdict.Step> steps = verdict.journey();
+        List<DatedJourneyStep> steps = verdict.journey();
         List<Stop> stops = new ArrayList<>();
         MovementOnBehalfDetector reported = new MovementOnBehalfDetector(verdict.events());
         for (int i : shown()) {
-            Verdict.Step step = steps.get(i);
+            DatedJourneyStep step = steps.get(i);
             boolean forPartner = !reported.partner(i).isEmpty();
             boolean cameBack = forPartner
                     && Set.of("receive", "pack").contains(step.event().act());
@@ -122,14 +123,14 @@ public record JourneySection(
     }
 
     /** The key of what has to be said about a step. */
-    static Optional<String> remark(List<Verdict.Step> steps, int at) {
-        return Verdict.Step.isTakenBack(steps, at)
+    static Optional<String> remark(List<DatedJourneyStep> steps, int at) {
+        return DatedJourneyStep.isTakenBack(steps, at)
                 ? Optional.of("journey.taken-back")
                 : Optional.of("journey.one-sided").filter(key -> isOneSided(steps, at));
     }
 
     /** Whether a shipment has no receipt yet, so that only one party has stated it. */
-    private static boolean isOneSided(List<Verdict.Step> steps, int at) {
+    private static boolean isOneSided(List<DatedJourneyStep> steps, int at) {
         return steps.get(at).event().act().equals("ship")
                 && steps.stream()
                         .skip(at + 1L)

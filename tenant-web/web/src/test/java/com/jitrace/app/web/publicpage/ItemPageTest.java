@@ -7,9 +7,12 @@ import com.jitrace.app.consumer.page.BrandContent;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.SealStatus;
 import com.jitrace.app.consumer.verification.ExpectedLabelContent;
+import com.jitrace.app.consumer.verification.ItemStanding;
 import com.jitrace.app.consumer.verification.PackPageContent;
 import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
+import com.jitrace.app.consumer.verification.RecallInForce;
+import com.jitrace.app.consumer.verification.RecordFreshness;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.Verdict.Answer;
 import com.jitrace.app.consumer.verification.Verdict.Question;
@@ -183,9 +186,9 @@ class ItemPageTest {
     void everythingThatCanBeSaidOfARecallHasWords() {
         for (String scope : List.of("product", "lot", "batch", "items", "unit")) {
             for (Language language : Language.CONSOLE) {
-                Verdict.Recall recall = new Verdict.Recall(scope, "7QK2M", "It leaks", "");
+                RecallInForce recall = new RecallInForce(scope, "7QK2M", "It leaks", "");
                 ItemPage page = page(
-                        with(Optional.of(recall), new Verdict.Record(5, TIME, TIME, List.of()), VerdictState.RECALLED),
+                        with(Optional.of(recall), new RecordFreshness(5, TIME, TIME, List.of()), VerdictState.RECALLED),
                         language);
                 assertThat(page.advice()).doesNotContain("recall.").doesNotContain("{");
             }
@@ -195,26 +198,32 @@ class ItemPageTest {
     @Test
     void whatIsOnItsWayIsSaidAndTheAgeOfTheRecordWhenItMatters() {
         ItemPage fresh = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 119_999, List.of("sell")), VerdictState.OPEN),
+                with(
+                        Optional.empty(),
+                        new RecordFreshness(5, TIME, TIME + 119_999, List.of("sell")),
+                        VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(fresh.notes()).containsExactly("Recorded, waiting for confirmation: Sold.");
         ItemPage old = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of()), VerdictState.OPEN),
+                with(Optional.empty(), new RecordFreshness(5, TIME, TIME + 120_000, List.of()), VerdictState.OPEN),
                 Language.CHINESE);
         assertThat(old.notes()).containsExactly("记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage still = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 7_500, List.of(), true), VerdictState.OPEN),
+                with(Optional.empty(), new RecordFreshness(5, TIME, TIME + 7_500, List.of(), true), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(still.notes())
                 .containsExactly(
                         "New records cannot be confirmed now.",
                         "The record was confirmed 7 seconds ago. Newer entries are not in this answer.");
         ItemPage stillOld = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 120_000, List.of(), true), VerdictState.OPEN),
+                with(
+                        Optional.empty(),
+                        new RecordFreshness(5, TIME, TIME + 120_000, List.of(), true),
+                        VerdictState.OPEN),
                 Language.CHINESE);
         assertThat(stillOld.notes()).containsExactly("新记录暂时无法确认。", "记录于2分钟前得到确认，此后的内容未包含在本次结果中。");
         ItemPage stale = page(
-                with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 600_000, List.of()), VerdictState.OPEN),
+                with(Optional.empty(), new RecordFreshness(5, TIME, TIME + 600_000, List.of()), VerdictState.OPEN),
                 Language.ENGLISH);
         assertThat(stale.headline() + " " + stale.advice())
                 .isEqualTo("The record is not up to date. Try again in a minute, before you buy.");
@@ -222,8 +231,8 @@ class ItemPageTest {
 
     @Test
     void theReferenceNamesOneAnswer() {
-        Verdict one = with(Optional.empty(), new Verdict.Record(5, TIME, TIME, List.of()), VerdictState.OPEN);
-        Verdict other = with(Optional.empty(), new Verdict.Record(5, TIME, TIME + 1, List.of()), VerdictState.OPEN);
+        Verdict one = with(Optional.empty(), new RecordFreshness(5, TIME, TIME, List.of()), VerdictState.OPEN);
+        Verdict other = with(Optional.empty(), new RecordFreshness(5, TIME, TIME + 1, List.of()), VerdictState.OPEN);
         assertThat(one.reference()).matches("[0-9A-F]{5}-[0-9A-F]{5}").isNotEqualTo(other.reference());
     }
 
@@ -415,15 +424,15 @@ class ItemPageTest {
                 List.of(),
                 List.of(),
                 Optional.of(sale),
-                Optional.of(new Verdict.Recall("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
+                Optional.of(new RecallInForce("lot", "L-19", "The cork leaks", "Bring the bottle back.")),
                 PlaceComparison.NONE,
-                new Verdict.Standing("released", "L-19", 7, 3, "2026-10", 2, seal),
-                new Verdict.Record(5, TIME, TIME + 1_000, List.of()),
+                new ItemStanding("released", "L-19", 7, 3, "2026-10", 2, seal),
+                new RecordFreshness(5, TIME, TIME + 1_000, List.of()),
                 ExpectedLabelContent.NONE,
                 PackVerdictReasons.NONE);
     }
 
-    private static Verdict with(Optional<Verdict.Recall> recall, Verdict.Record record, VerdictState state) {
+    private static Verdict with(Optional<RecallInForce> recall, RecordFreshness record, VerdictState state) {
         Verdict verdict = verdict(state, "Helan Estate", IN_PARIS, FITTING);
         return new Verdict(
                 state,

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -50,9 +50,9 @@ class JourneyMapTest {
         assertThat(JourneyMap.of(journey("", ""), List.of()).points()).isEmpty();
     }
 
-    private static List<Verdict.Step> journey(String... regions) {
+    private static List<DatedJourneyStep> journey(String... regions) {
         return Arrays.stream(regions)
-                .map(region -> new Verdict.Step(
+                .map(region -> new DatedJourneyStep(
                         new ItemJourneyStep(
                                         new ItemJourneyStep.Id(1, 0),
                                         new BatchRef("7F3KQ"),

@@ -2,7 +2,7 @@ package com.jitrace.app.web.publicpage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.jitrace.app.consumer.verification.Verdict;
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.sync.readmodel.ItemJourneyStep;
@@ -21,8 +21,8 @@ class JourneySectionTest {
     }
 
     private static Optional<String> remarkOnFirst(String... acts) {
-        List<Verdict.Step> steps = Stream.of(acts)
-                .map(act -> new Verdict.Step(
+        List<DatedJourneyStep> steps = Stream.of(acts)
+                .map(act -> new DatedJourneyStep(
                         new ItemJourneyStep(
                                 new ItemJourneyStep.Id(1, 0),
                                 new BatchRef("7F3KQ"),

@@ -9,9 +9,13 @@ import com.jitrace.app.consumer.scananalysis.CheckedItem;
 import com.jitrace.app.consumer.scananalysis.ItemExpectedLocation;
 import com.jitrace.app.consumer.unsealing.ItemUnsealing;
 import com.jitrace.app.consumer.unsealing.SealStatus;
+import com.jitrace.app.consumer.verification.DatedJourneyStep;
 import com.jitrace.app.consumer.verification.ExpectedLabelContent;
+import com.jitrace.app.consumer.verification.ItemStanding;
 import com.jitrace.app.consumer.verification.PackVerdictReasons;
 import com.jitrace.app.consumer.verification.PlaceComparison;
+import com.jitrace.app.consumer.verification.RecallInForce;
+import com.jitrace.app.consumer.verification.RecordFreshness;
 import com.jitrace.app.consumer.verification.Verdict;
 import com.jitrace.app.consumer.verification.VerdictState;
 import com.jitrace.app.extension.BrandOwnRulePack;
@@ -114,9 +118,9 @@ class DescribedAnswersTest {
                         step(5, "dispute")),
                 List.of(part),
                 Optional.of(new Verdict.Sale("2026-12-24", "Hamburg", "DE-HH")),
-                Optional.of(new Verdict.Recall("product", "Bag", "The buckle breaks", "Bring it back")),
+                Optional.of(new RecallInForce("product", "Bag", "The buckle breaks", "Bring it back")),
                 new PlaceComparison(CheckLocation.named("CN-4403"), "CN-5105", true, Set.of("CN-4405"), false),
-                new Verdict.Standing(
+                new ItemStanding(
                         "sold",
                         "L-7",
                         3,
@@ -124,7 +128,7 @@ class DescribedAnswersTest {
                         "2026-12",
                         2,
                         new SealStatus(true, Optional.of(new ItemUnsealing(NOW, "2026-12-27", "CN-4405", "")))),
-                new Verdict.Record(7, NOW, NOW, List.of("recall")),
+                new RecordFreshness(7, NOW, NOW, List.of("recall")),
                 new ExpectedLabelContent(new LotDates(day, day, day), Optional.of(product), LocalDate.EPOCH),
                 new PackVerdictReasons(
                         List.of(),
@@ -136,13 +140,13 @@ class DescribedAnswersTest {
                         List.of(picture())));
     }
 
-    private static Verdict.Step step(long leaf, String act) {
+    private static DatedJourneyStep step(long leaf, String act) {
         ItemJourneyStep event = new ItemJourneyStep(
                         new ItemJourneyStep.Id(leaf, 0), ITEM.ref(), 0, 0, act, new PartyId("party"), PartyId.NONE)
                 .of("batch:" + leaf, "", "")
                 .naming("key")
                 .at(new ItemJourneyStep.Circumstances(NOW, "DE", "DE-HH", ""), leaf, NOW);
-        return new Verdict.Step(event, "Hamburg", true, LocalDate.EPOCH);
+        return new DatedJourneyStep(event, "Hamburg", true, LocalDate.EPOCH);
     }
 
     private static PublishedItemFact picture() {
