@@ -10,6 +10,8 @@ import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.unitofwork.UnitOfWork;
 import com.jitrace.app.sync.readmodel.GoodsSumKey;
 import com.jitrace.app.sync.readmodel.GoodsSumQueries;
+import com.jitrace.app.sync.readmodel.ItemEventRepository;
+import com.jitrace.app.sync.readmodel.ItemJourneyStep;
 import com.jitrace.app.sync.readmodel.ItemRun;
 import com.jitrace.app.sync.readmodel.ItemState;
 import com.jitrace.app.sync.readmodel.PackedUnit;
@@ -21,10 +23,12 @@ import com.jitrace.app.text.IndexSpan;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What an organisation holds, expects and has sent, according to the chain. */
 @ApplicationScoped
@@ -81,6 +85,7 @@ public class GoodsInCustodyService {
     private final UnitLabelRepository unitLabelRepository;
     private final UnitRepository unitRepository;
     private final GoodsSumQueries goodsSumQueries;
+    private final ItemEventRepository itemEventRepository;
 
     @Inject
     GoodsInCustodyService(
@@ -89,7 +94,9 @@ public class GoodsInCustodyService {
             ReadModelQueries readModelQueries,
             UnitLabelRepository unitLabelRepository,
             UnitRepository unitRepository,
-            GoodsSumQueries goodsSumQueries) {
+            GoodsSumQueries goodsSumQueries,
+            ItemEventRepository itemEventRepository) {
+        this.itemEventRepository = itemEventRepository;
         this.unitOfWork = unitOfWork;
         this.organisationDirectory = organisationDirectory;
         this.readModelQueries = readModelQueries;
@@ -103,8 +110,7 @@ public class GoodsInCustodyService {
     public List<Lot> stock(int offset) {
         List<PartyId> own = parties();
         return unitOfWork.inTransaction(
-                () -> readModelQueries.held(own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX).stream()
-                        .map(row -> lot(row))
+                () -> lots(readModelQueries.held(own, ReadModelQueries.Side.IN_STOCK, offset, ROWS_MAX)).stream()
                         .sorted(Comparator.comparing(Lot::place)
                                 .thenComparing(Lot::ref)
                                 .thenComparing(Lot::first))
@@ -116,9 +122,7 @@ public class GoodsInCustodyService {
     public List<Lot> incoming(int offset) {
         List<PartyId> own = parties();
         return unitOfWork.inTransaction(
-                () -> readModelQueries.held(own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX).stream()
-                        .map(row -> lot(row))
-                        .toList());
+                () -> lots(readModelQueries.held(own, ReadModelQueries.Side.INCOMING, offset, ROWS_MAX)));
     }
 
     /** Goods that this organisation sent and that were not received yet. */
@@ -126,21 +130,51 @@ public class GoodsInCustodyService {
     public List<UnderWay> underWay(int offset) {
         List<PartyId> own = parties();
         return unitOfWork.inTransaction(
-                () -> readModelQueries.held(own, ReadModelQueries.Side.SENT, offset, ROWS_MAX).stream()
-                        .map(row -> underWay(row))
-                        .toList());
+                () -> underWay(readModelQueries.held(own, ReadModelQueries.Side.SENT, offset, ROWS_MAX)));
     }
 
-    private UnderWay underWay(ItemRun row) {
-        long since = readModelQueries.journey(row.ref(), row.run().first()).stream()
-                .filter(event -> event.act().equals("ship"))
-                .mapToLong(event -> event.blockTime())
-                .max()
-                .orElse(0);
-        TransitTime time = new TransitTime(goodsSumQueries.usualTransitMillis(
-                GoodsSumKey.of(row.ref(), row.run().state())));
-        return new UnderWay(
-                lot(row), row.run().state().addressee(), since, since > 0 && unitOfWork.now() > time.due(since));
+    /** @param rows by batch and index */
+    private List<UnderWay> underWay(List<ItemRun> rows) {
+        Map<String, String> labels = labels(rows);
+        Map<GoodsSumKey, Long> usualMillis = goodsSumQueries.usualTransitMillis(rows.stream()
+                .map(row -> GoodsSumKey.of(row.ref(), row.run().state()))
+                .toList());
+        Map<BatchRef, List<ItemJourneyStep>> shipments = shipmentsOfFirstItems(rows);
+        return rows.stream()
+                .map(row -> {
+                    int item = row.run().first();
+                    long since = shipments.getOrDefault(row.ref(), List.of()).stream()
+                            .filter(step -> step.first() <= item && item <= step.last())
+                            .mapToLong(ItemJourneyStep::blockTime)
+                            .max()
+                            .orElse(0);
+                    TransitTime time = new TransitTime(usualMillis.getOrDefault(
+                            GoodsSumKey.of(row.ref(), row.run().state()), 0L));
+                    return new UnderWay(
+                            lot(row, labels),
+                            row.run().state().addressee(),
+                            since,
+                            since > 0 && unitOfWork.now() > time.due(since));
+                })
+                .toList();
+    }
+
+    /** By batch; shipments of neighbouring items may be among them. */
+    private Map<BatchRef, List<ItemJourneyStep>> shipmentsOfFirstItems(List<ItemRun> rows) {
+        Map<BatchRef, List<ItemJourneyStep>> shipments = new HashMap<>();
+        rows.stream()
+                .collect(Collectors.groupingBy(
+                        ItemRun::ref,
+                        Collectors.mapping(
+                                row -> new IndexSpan(
+                                        row.run().first(), row.run().first()),
+                                Collectors.toList())))
+                .forEach((ref, items) -> shipments.put(
+                        ref,
+                        itemEventRepository.near(ref, items, Long.MAX_VALUE).stream()
+                                .filter(step -> step.act().equals("ship"))
+                                .toList()));
+        return shipments;
     }
 
     /** A unit by its id or SSCC. Units that this organisation may not see give the same empty answer as units that do not exist. */
@@ -154,9 +188,7 @@ public class GoodsInCustodyService {
                 .map(unit -> new UnitView(
                         unit,
                         unitLabelRepository.sscc(unit.id()).orElse(""),
-                        unitRepository.contents(unit.id()).stream()
-                                .map(row -> lot(row))
-                                .toList(),
+                        lots(unitRepository.contents(unit.id())),
                         unitRepository.inside(unit.id()).stream()
                                 .map(PackedUnit::id)
                                 .toList(),
@@ -166,22 +198,36 @@ public class GoodsInCustodyService {
 
     /** The cases on a pallet that still have items, by their numbers. */
     public List<CaseOnPallet> casesOn(String pallet) {
-        return unit(pallet).stream()
-                .flatMap(view -> unitOfWork
-                        .readOnly(() -> unitRepository.contentsOfEach(view.units()).entrySet().stream()
-                                .map(one -> new CaseOnPallet(
-                                        one.getKey(),
-                                        unitLabelRepository.sscc(one.getKey()).orElse(one.getKey()),
-                                        one.getValue().stream()
-                                                .mapToInt(row -> row.run().count())
-                                                .sum()))
-                                .sorted(Comparator.comparing(CaseOnPallet::number))
-                                .toList())
-                        .stream())
+        return unit(pallet)
+                .map(view -> unitOfWork.readOnly(() -> cases(view.units())))
+                .orElse(List.of());
+    }
+
+    private List<CaseOnPallet> cases(List<String> units) {
+        Map<String, String> labels = unitLabelRepository.numbers(units);
+        return unitRepository.contentsOfEach(units).entrySet().stream()
+                .map(one -> new CaseOnPallet(
+                        one.getKey(),
+                        labels.getOrDefault(one.getKey(), one.getKey()),
+                        one.getValue().stream()
+                                .mapToInt(row -> row.run().count())
+                                .sum()))
+                .sorted(Comparator.comparing(CaseOnPallet::number))
                 .toList();
     }
 
-    private Lot lot(ItemRun row) {
+    private List<Lot> lots(List<ItemRun> rows) {
+        Map<String, String> labels = labels(rows);
+        return rows.stream().map(row -> lot(row, labels)).toList();
+    }
+
+    /** The numbers of the units that these runs are in. */
+    private Map<String, String> labels(List<ItemRun> rows) {
+        return unitLabelRepository.numbers(
+                rows.stream().map(row -> row.run().state().unit()).collect(Collectors.toSet()));
+    }
+
+    private static Lot lot(ItemRun row, Map<String, String> labels) {
         ItemState state = row.run().state();
         return new Lot(
                 row.ref(),
@@ -190,9 +236,7 @@ public class GoodsInCustodyService {
                 state.status(),
                 state.place(),
                 state.unit(),
-                state.unit().isEmpty()
-                        ? ""
-                        : unitLabelRepository.sscc(state.unit()).orElse(""));
+                labels.getOrDefault(state.unit(), ""));
     }
 
     private OrganisationId self() {

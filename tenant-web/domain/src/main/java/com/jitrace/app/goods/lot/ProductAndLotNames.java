@@ -41,8 +41,9 @@ class ProductAndLotNames implements GoodsNames {
 
     @Override
     public String of(OrganisationId brand, String subject) {
+        // a batch is found by its key, but a lot only by reading all labels
         return databases.readOnly(
-                brand, () -> ofLot(subject).or(() -> ofBatch(subject)).orElse(""));
+                brand, () -> ofBatch(subject).or(() -> ofLot(subject)).orElse(""));
     }
 
     private Optional<String> ofLot(String number) {

@@ -19,8 +19,9 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the shipments that a party can put into a transport: those from it and to it, and for a brand all of its goods. */
 @ApplicationScoped
@@ -31,6 +32,17 @@ class OpenShipmentFinder {
     record Found(List<ShipmentWithoutTransport> shipments, long lastLeaf) {}
 
     private record Left(TransportedGoodsRepository.Shipped shipped, int first, int last) {}
+
+    /**
+     * @param despatches their numbers, by entry
+     * @param labels their numbers, by unit
+     */
+    private record Names(
+            String brand, Map<PartyId, String> partners, Map<String, String> despatches, Map<String, String> labels) {
+        String of(PartyId party) {
+            return partners.getOrDefault(party, brand);
+        }
+    }
 
     private final UnitOfWork unitOfWork;
     private final Databases databases;
@@ -69,12 +81,23 @@ class OpenShipmentFinder {
         // the shipment can be final for its sender before the brand's read model has it
         projector.follow(brand);
         long lastLeaf = databases.readOnly(brand, itemEventRepository::lastLeaf);
-        Map<List<PartyId>, List<Left>> byRoute = databases.readOnly(brand, () -> onTheWay(party, lastLeaf)).stream()
-                .collect(Collectors.groupingBy(
-                        left -> List.of(left.shipped().author(), left.shipped().toParty())));
+        List<Left> all = databases.readOnly(brand, () -> onTheWay(party, lastLeaf));
+        Names names = names(party, all.stream().map(Left::shipped).toList());
         return new Found(
-                byRoute.values().stream()
-                        .flatMap(route -> grouped(party, route).stream())
+                all.stream()
+                        .collect(Collectors.groupingBy(left -> List.of(
+                                left.shipped().author(),
+                                left.shipped().toParty(),
+                                names.despatches()
+                                        .getOrDefault(
+                                                left.shipped().entry(),
+                                                " "
+                                                        + Duration.ofMillis(left.shipped()
+                                                                        .shippedAt())
+                                                                .toMinutes()))))
+                        .values()
+                        .stream()
+                        .map(group -> shipment(brand, group, names))
                         .toList(),
                 lastLeaf);
     }
@@ -105,46 +128,38 @@ class OpenShipmentFinder {
     }
 
     /** Despatch numbers and labels are those that the party itself knows. */
-    private List<ShipmentWithoutTransport> grouped(Party party, List<Left> route) {
-        TransportedGoodsRepository.Shipped any = route.getFirst().shipped();
-        String sender = name(party.tenant(), any.author());
-        String receiver = name(party.tenant(), any.toParty());
-        return databases.readOnly(party.organisation(), () -> {
-            Map<String, String> numbers = despatchRepository.numbersOf(route.stream()
-                    .map(left -> left.shipped().entry())
-                    .distinct()
-                    .toList());
-            Map<String, String> units = new HashMap<>(Map.of("", ""));
-            Function<Left, TransportItems> items = left -> new TransportItems(
-                    left.shipped().leafIndex(),
-                    left.shipped().ref(),
-                    left.first(),
-                    left.last(),
-                    units.computeIfAbsent(
-                            left.shipped().viaUnit(),
-                            unit -> unitLabelRepository.sscc(unit).orElse("")));
-            return route.stream()
-                    .collect(Collectors.groupingBy(left -> numbers.getOrDefault(
-                            left.shipped().entry(),
-                            " " + Duration.ofMillis(left.shipped().shippedAt()).toMinutes())))
-                    .values()
-                    .stream()
-                    .map(group -> new ShipmentWithoutTransport(
-                            party.tenant(),
-                            any.author(),
-                            sender,
-                            any.toParty(),
-                            receiver,
-                            numbers.getOrDefault(group.getLast().shipped().entry(), ""),
-                            group.getLast().shipped().shippedAt(),
-                            group.stream().map(items).toList()))
-                    .toList();
-        });
+    private Names names(Party party, List<TransportedGoodsRepository.Shipped> rows) {
+        Set<PartyId> parties = rows.stream()
+                .flatMap(row -> Stream.of(row.author(), row.toParty()))
+                .collect(Collectors.toSet());
+        Set<String> entries =
+                rows.stream().map(TransportedGoodsRepository.Shipped::entry).collect(Collectors.toSet());
+        Set<String> units =
+                rows.stream().map(TransportedGoodsRepository.Shipped::viaUnit).collect(Collectors.toSet());
+        return new Names(
+                organisationDirectory.find(party.tenant()).orElseThrow().name(),
+                databases.readOnly(party.tenant(), () -> partnershipRepository.names(parties)),
+                databases.readOnly(party.organisation(), () -> despatchRepository.numbersOf(entries)),
+                databases.readOnly(party.organisation(), () -> unitLabelRepository.numbers(units)));
     }
 
-    private String name(OrganisationId brand, PartyId party) {
-        return databases
-                .readOnly(brand, () -> partnershipRepository.name(party))
-                .orElseGet(() -> organisationDirectory.find(brand).orElseThrow().name());
+    private static ShipmentWithoutTransport shipment(OrganisationId brand, List<Left> group, Names names) {
+        TransportedGoodsRepository.Shipped oldest = group.getLast().shipped();
+        return new ShipmentWithoutTransport(
+                brand,
+                oldest.author(),
+                names.of(oldest.author()),
+                oldest.toParty(),
+                names.of(oldest.toParty()),
+                names.despatches().getOrDefault(oldest.entry(), ""),
+                oldest.shippedAt(),
+                group.stream()
+                        .map(left -> new TransportItems(
+                                left.shipped().leafIndex(),
+                                left.shipped().ref(),
+                                left.first(),
+                                left.last(),
+                                names.labels().getOrDefault(left.shipped().viaUnit(), "")))
+                        .toList());
     }
 }

@@ -71,18 +71,18 @@ public class UnitListQueries {
     }
 
     private List<UnitRow> rows(List<String> ids) {
+        Map<String, UnitStockQueries.Contents> contents = unitStockQueries.contentsOf(ids);
         return Sql.of(
                         "SELECT u.id, COALESCE(l.sscc, '') AS sscc, u.custodian, u.addressee, u.place FROM (?) u LEFT JOIN unit_label l ON l.unit_id = u.id ORDER BY FIELD(u.id, ?)",
                         UnitStockQueries.custodyOf(ids),
                         ids)
                 .list(session, LabelledUnit.class)
                 .stream()
-                .map(this::withContents)
+                .map(unit -> row(unit, contents.getOrDefault(unit.id(), UnitStockQueries.Contents.NONE)))
                 .toList();
     }
 
-    private UnitRow withContents(LabelledUnit unit) {
-        UnitStockQueries.Contents contents = unitStockQueries.contentsOf(unit.id());
+    private static UnitRow row(LabelledUnit unit, UnitStockQueries.Contents contents) {
         return new UnitRow(
                 unit.id(),
                 unit.sscc(),

@@ -51,6 +51,14 @@ public class PartnershipRepository {
                 .first(session, row -> row.getString("name"));
     }
 
+    /** The same for many parties in one query. */
+    public Map<PartyId, String> names(Collection<PartyId> parties) {
+        return Sql.of("SELECT party_id, name FROM partner WHERE party_id IN (?)", parties)
+                .list(session, row -> Map.entry(new PartyId(row.getString("party_id")), row.getString("name")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
     public Set<PartyId> calledSilentAmong(Collection<PartyId> parties) {
         return Set.copyOf(Sql.of("SELECT party_id FROM partner WHERE silent AND party_id IN (?)", parties)
                 .ids(session, PartyId::new));

@@ -141,12 +141,14 @@ public class StoppedGoodsFinder implements StoppedGoods {
     public Map<BatchRef, BitSet> apartFromRecalls(List<BatchRef> batches) {
         Map<BatchRef, BitSet> stopped = new HashMap<>();
         if (inForce().size() > 0 || recallCache.anyInForce(Set.of(), Set.of())) {
-            batches.stream()
-                    .flatMap(ref -> readModelQueries.batch(ref).stream())
-                    .flatMap(batch -> lostHeldOrBlocked(
-                            List.of(new BatchItems(batch.ref().value(), IndexRanges.of(0, batch.count() - 1))),
-                            Set.of(batch.productId()))
-                            .stream())
+            List<CertifiedBatch> known = readModelQueries.batches(batches);
+            lostHeldOrBlocked(
+                            known.stream()
+                                    .map(batch ->
+                                            new BatchItems(batch.ref().value(), IndexRanges.of(0, batch.count() - 1)))
+                                    .toList(),
+                            known.stream().map(CertifiedBatch::productId).collect(Collectors.toSet()))
+                    .stream()
                     .map(MovementObstacle::goods)
                     .forEach(some -> stopped.computeIfAbsent(some.ref(), ref -> new BitSet())
                             .set(some.first(), some.last() + 1));
@@ -182,13 +184,14 @@ public class StoppedGoodsFinder implements StoppedGoods {
 
     private List<MovementObstacle> lostHeldOrBlocked(List<BatchItems> items, Set<ProductId> products) {
         InForce stops = inForce();
+        boolean mayBlockParts = !stops.holds().isEmpty() || recallCache.anyInForce(Set.of(), Set.of());
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
             BatchRef ref = new BatchRef(some.batch());
             IndexSpan hull = hull(some);
             BitSet lost = stops.lostOf(ref);
             BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
-            BitSet withBlockedParts = mayHaveBlockedParts(stops, ref)
+            BitSet withBlockedParts = mayBlockParts && hasContents(ref)
                     ? blockedContentsFactory.create(readModelQueries).among(ref, hull)
                     : new BitSet();
             held.andNot(lost);
@@ -268,9 +271,8 @@ public class StoppedGoodsFinder implements StoppedGoods {
         return blockedContentsFactory.create(readModelQueries).own(ref, items).held();
     }
 
-    private boolean mayHaveBlockedParts(InForce stops, BatchRef ref) {
-        return (!stops.holds().isEmpty() || recallCache.anyInForce(Set.of(), Set.of()))
-                && cache.get(PartQueries.HAS_CONTENTS, List.of(ref), () -> partQueries.hasContents(ref));
+    private boolean hasContents(BatchRef ref) {
+        return cache.get(PartQueries.HAS_CONTENTS, List.of(ref), () -> partQueries.hasContents(ref));
     }
 
     private static List<MovementObstacle> obstacles(MovementRefusalReason why, BatchItems named, BitSet stopped) {

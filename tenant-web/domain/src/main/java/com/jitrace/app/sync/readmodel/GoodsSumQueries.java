@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads the sums of goods: what each party holds or expects, and what went from one to another. */
@@ -150,9 +151,30 @@ public class GoodsSumQueries {
                 > 0;
     }
 
-    /** How long the way of these goods usually takes; 0 if that is not known. */
-    public long usualTransitMillis(GoodsSumKey group) {
-        return Sql.of("SELECT MAX(usual_millis) FROM rm_holding WHERE ?", ItemQueries.condition(group))
-                .number(session);
+    /** How long the way of these goods usually takes; a group is left out if that is not known. */
+    public Map<GoodsSumKey, Long> usualTransitMillis(List<GoodsSumKey> groups) {
+        if (groups.isEmpty()) {
+            return Map.of();
+        }
+        return Sql.of(
+                        "SELECT ref, custodian, addressee, place, status, usual_millis FROM rm_holding WHERE usual_millis > 0 AND (?)",
+                        Sql.joined(
+                                " OR ",
+                                groups.stream()
+                                        .distinct()
+                                        .map(ItemQueries::condition)
+                                        .toList()))
+                .list(
+                        session,
+                        row -> Map.entry(
+                                new GoodsSumKey(
+                                        new BatchRef(row.getString("ref")),
+                                        new PartyId(row.getString("custodian")),
+                                        new PartyId(row.getString("addressee")),
+                                        row.getString("place"),
+                                        row.getString("status")),
+                                row.getLong("usual_millis")))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

@@ -15,6 +15,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -78,6 +79,16 @@ public class ReadModelQueries {
 
     public Optional<CertifiedBatch> batch(BatchRef ref) {
         return Optional.ofNullable(session.find(CertifiedBatch.class, Sql.ascii(ref)));
+    }
+
+    /** Unknown batches are left out. */
+    public List<CertifiedBatch> batches(List<BatchRef> refs) {
+        return session
+                .findMultiple(
+                        CertifiedBatch.class, refs.stream().map(Sql::ascii).toList())
+                .stream()
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** The batches of a product, ascending. */

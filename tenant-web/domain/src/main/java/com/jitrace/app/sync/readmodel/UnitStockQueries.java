@@ -5,9 +5,10 @@ import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Finds the cases and pallets that parties have or expect, and sums up what is in them. */
@@ -19,7 +20,12 @@ public class UnitStockQueries {
      * @param cases the number of units directly inside that have items
      * @param items inside at any depth, by batch
      */
-    public record Contents(int cases, Map<String, Long> items) {}
+    public record Contents(int cases, Map<String, Long> items) {
+        public static final Contents NONE = new Contents(0, Map.of());
+    }
+
+    /** @param direct the unit directly inside the asked one that holds the items, or the asked one itself */
+    private record ItemsInside(String asked, String direct, String ref, long items) {}
 
     private final Session session;
 
@@ -61,24 +67,29 @@ public class UnitStockQueries {
                 LEFT JOIN rm_unit d ON d.id = c.inside WHERE r.addressee IN (?) AND r.ref IN (?)""", parties, refs);
     }
 
-    public Contents contentsOf(String id) {
-        List<String> within = new ArrayList<>(List.of(id));
-        for (List<String> level = directlyInside(within).texts(session);
-                !level.isEmpty();
-                level = directlyInside(level).texts(session)) {
-            within.addAll(level);
-        }
-        // a case whose items have left stays on its pallet in the record
-        long cases = within.size() == 1 ? 0 : Sql.of("""
-                SELECT COUNT(DISTINCT CASE ? WHEN a.inside THEN a.id WHEN b.inside THEN b.id WHEN c.inside THEN c.id END)
-                FROM rm_run r JOIN rm_unit a ON a.id = r.unit LEFT JOIN rm_unit b ON b.id = a.inside LEFT JOIN rm_unit c ON c.id = b.inside
-                WHERE r.unit IN (?)""", id, within).number(session);
+    /** By the id of each of these units that has items. */
+    public Map<String, Contents> contentsOf(List<String> ids) {
+        return Sql.of("""
+                WITH RECURSIVE nested (asked, direct, id) AS (
+                  SELECT id, id, id FROM rm_unit WHERE id IN (?)
+                  UNION ALL SELECT n.asked, IF(n.id = n.asked, u.id, n.direct), u.id FROM nested n JOIN rm_unit u ON u.inside = n.id)
+                SELECT n.asked, n.direct, r.ref, SUM(?) AS items FROM nested n STRAIGHT_JOIN rm_run r ON r.unit = n.id
+                GROUP BY n.asked, n.direct, r.ref""", ids, ItemRunRepository.UNMARKED_ITEMS).list(session, ItemsInside.class).stream()
+                .collect(Collectors.groupingBy(
+                        ItemsInside::asked, Collectors.collectingAndThen(Collectors.toList(), UnitStockQueries::sum)));
+    }
+
+    /** A case whose items have left stays on its pallet in the record, but has no row here. */
+    private static Contents sum(List<ItemsInside> rows) {
+        long cases = rows.stream()
+                .filter(row -> !row.direct().equals(row.asked()))
+                .map(ItemsInside::direct)
+                .distinct()
+                .count();
         return new Contents(
                 (int) cases,
-                Sql.of(
-                                "SELECT ref, SUM(?) FROM rm_run WHERE unit IN (?) GROUP BY ref",
-                                ItemRunRepository.UNMARKED_ITEMS,
-                                within)
-                        .sums(session));
+                rows.stream()
+                        .collect(Collectors.groupingBy(
+                                ItemsInside::ref, TreeMap::new, Collectors.summingLong(ItemsInside::items))));
     }
 }

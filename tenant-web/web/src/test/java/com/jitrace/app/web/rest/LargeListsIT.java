@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.jitrace.app.goods.catalogue.ProductCatalogue;
 import com.jitrace.app.goods.code.CodeOrderService;
 import com.jitrace.app.goods.custody.GoodsInCustodyService;
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.insight.stock.GoodsFilter;
 import com.jitrace.app.insight.stock.GoodsListQueries;
 import com.jitrace.app.insight.stock.GoodsRow;
+import com.jitrace.app.insight.stock.UnitListQueries;
 import com.jitrace.app.organisation.account.Role;
+import com.jitrace.app.organisation.listing.ListQuery;
 import com.jitrace.app.organisation.tenancy.PagedRows;
 import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.app.testing.DatabaseWork;
@@ -23,6 +26,9 @@ import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class LargeListsIT {
     private static final int ORDERS = 3_000;
     private static final int GROUPS = 10 * ORDERS;
+    private static final int DEALERS = 6;
     /** For other query plans and for rows that a query looks past. A query without its index reads a hundred scans, or thousands of goods. */
     private static final int MORE_ROWS_MAX = 30;
 
@@ -106,6 +113,57 @@ class LargeListsIT {
     void aPageOfGoodsReadsItsRowsAndThoseThatItCounts() {
         assertNoDearer(
                 "page of goods", earlyPage, page(), PagedRows.ROWS_MAX + PagedRows.COUNTED_ROWS_MAX + MORE_ROWS_MAX);
+    }
+
+    @Test
+    void theListsOfShippedGoodsNeedNoMoreStatementsForMoreDealersAndCases() {
+        TestBrand brand = TestBrand.fresh("Distiller with dealers");
+        Batch bottles = brand.released(brand.product("Baijiu"), 2 * DEALERS);
+        brand.admin
+                .csv(
+                        "tiers/imports",
+                        Stream.concat(
+                                        Stream.of("经销商编号,经销商名称,销售区域"),
+                                        IntStream.range(0, DEALERS)
+                                                .mapToObj(number -> "D%d,示例商贸%d号,广东省深圳市".formatted(number, number)))
+                                .toArray(String[]::new))
+                .expect(200);
+        APPLICATION.settleAndPublish();
+        List<JsonObject> dealers = brand.admin.list("partners");
+        IntConsumer shipCase = number -> {
+            String label = Sscc.withCheck("39506007%09d".formatted(number)).value();
+            brand.admin.record(
+                    "packings", bottles.items(2 * number, 2 * number + 1).and("sscc", label));
+            brand.admin.record(
+                    "shipments",
+                    Body.of("unit", label).and("to", dealers.get(number).getString("party")));
+        };
+
+        shipCase.accept(0);
+        List<Long> withOne = statementsOfShippedGoods(brand, 1);
+        IntStream.range(1, DEALERS).forEach(shipCase);
+
+        assertThat(statementsOfShippedGoods(brand, DEALERS)).isEqualTo(withOne);
+        assertThat(brand.admin.get("stock").rows("underWay")).allSatisfy(run -> {
+            assertThat(run.getString("sscc")).startsWith("39506007%09d".formatted(run.getInt("first") / 2));
+            assertThat(run.getJsonNumber("since").longValue()).isPositive();
+        });
+    }
+
+    /** Each list is read once before, which fills the caches. */
+    private static List<Long> statementsOfShippedGoods(TestBrand brand, int cases) {
+        UnitListQueries units = APPLICATION.the(UnitListQueries.class);
+        return Stream.<Supplier<List<?>>>of(
+                        () -> brand.admin.get("stock").rows("underWay"),
+                        () -> brand.admin.get("transports/shipments").rows(),
+                        () -> brand.organisation.as(
+                                Role.BRAND_ADMIN,
+                                () -> units.page(ListQuery.FIRST_PAGE).rows()))
+                .map(list -> {
+                    assertThat(list.get()).hasSize(cases);
+                    return APPLICATION.count(list::get).statements();
+                })
+                .toList();
     }
 
     private static void assertNoDearer(String what, DatabaseWork early, DatabaseWork late, int moreRowsMax) {
