@@ -12,9 +12,11 @@ import com.jitrace.app.web.testing.TestBrand;
 import com.jitrace.app.web.testing.TestConsole;
 import com.jitrace.chain.gateway.ChainNetworkStatus;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class MissingValidatorTodoSourceTest {
+@Tag("everyday")
+class MissingValidatorTodoSourceIT {
     private static final TestApplication APPLICATION = TestApplication.running();
 
     private final TestOrganisation operators = TestOrganisation.operator(APPLICATION);

@@ -33,11 +33,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive's sample rules against what a monitor really gets. */
-class AlertRulesTest {
+@Tag("everyday")
+class AlertRulesIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final Path SHIPPED = Path.of("../../platform-ear/dist/src/archive/etc");
 
@@ -75,7 +77,7 @@ class AlertRulesTest {
                         .results()
                         .map(MatchResult::group))
                 .isNotEmpty()
-                .isSubsetOf(metrics.stream().flatMap(AlertRulesTest::series).toList());
+                .isSubsetOf(metrics.stream().flatMap(AlertRulesIT::series).toList());
         GaugeSnapshot age = (GaugeSnapshot)
                 registry.scrape("jitrace_backup_age_seconds"::equals).get(0);
         assertThat(age.getDataPoints().getFirst().getValue()).isEqualTo(90);

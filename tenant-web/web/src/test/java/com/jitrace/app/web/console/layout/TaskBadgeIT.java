@@ -18,9 +18,11 @@ import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class TaskBadgeTest {
+@Tag("everyday")
+class TaskBadgeIT {
     private static final TestApplication APPLICATION = TestApplication.running();
     private static final TestBrand BRAND = TestBrand.fresh("Badge");
 
