@@ -151,19 +151,15 @@ public class GoodsSumQueries {
                 > 0;
     }
 
-    /** How long the way of these goods usually takes; a group is left out if that is not known. */
+    /**
+     * How long the way of these goods usually takes; a group is left out if that is not known. Other groups of their batches may be among them,
+     * because the database needs longer to plan a condition for each group than to read those.
+     */
     public Map<GoodsSumKey, Long> usualTransitMillis(List<GoodsSumKey> groups) {
-        if (groups.isEmpty()) {
-            return Map.of();
-        }
         return Sql.of(
-                        "SELECT ref, custodian, addressee, place, status, usual_millis FROM rm_holding WHERE usual_millis > 0 AND (?)",
-                        Sql.joined(
-                                " OR ",
-                                groups.stream()
-                                        .distinct()
-                                        .map(ItemQueries::condition)
-                                        .toList()))
+                        "SELECT ref, custodian, addressee, place, status, usual_millis FROM rm_holding WHERE ref IN (?) AND addressee IN (?) AND usual_millis > 0",
+                        groups.stream().map(GoodsSumKey::ref).collect(Collectors.toSet()),
+                        groups.stream().map(GoodsSumKey::addressee).collect(Collectors.toSet()))
                 .list(
                         session,
                         row -> Map.entry(
