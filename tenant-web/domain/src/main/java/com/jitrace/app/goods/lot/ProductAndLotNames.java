@@ -41,9 +41,13 @@ class ProductAndLotNames implements GoodsNames {
 
     @Override
     public String of(OrganisationId brand, String subject) {
-        // a batch is found by its key, but a lot only by reading all labels
         return databases.readOnly(
-                brand, () -> ofBatch(subject).or(() -> ofLot(subject)).orElse(""));
+                brand, () -> ofLot(subject).or(() -> ofBatch(subject)).orElse(""));
+    }
+
+    @Override
+    public String ofBatch(OrganisationId brand, String subject) {
+        return databases.readOnly(brand, () -> ofBatch(subject).orElse(""));
     }
 
     private Optional<String> ofLot(String number) {

@@ -12,6 +12,9 @@ public interface GoodsNames {
      */
     String of(OrganisationId brand, String subject);
 
+    /** The same for a subject that is known to be a batch or some of its items, which spares the search among all lots. */
+    String ofBatch(OrganisationId brand, String subject);
+
     /** The sentence with its goods in front. */
     static String before(String goods, String sentence) {
         return goods.isEmpty() ? sentence : goods + " · " + sentence;

@@ -43,7 +43,7 @@ public class ApprovalWording {
                 ? consolePageContext.items(request.subject())
                 : withProducts(request.subject(), recalledProductNames.read(request));
         String goods = OF_A_BATCH.contains(request.kind())
-                ? goodsNames.of(user.required().organisation(), request.subject())
+                ? goodsNames.ofBatch(user.required().organisation(), request.subject())
                 : "";
         return GoodsNames.before(goods, consolePageContext.say(request.textKey(), words));
     }
