@@ -160,8 +160,9 @@ class LargeListsIT {
                                 Role.BRAND_ADMIN,
                                 () -> units.page(ListQuery.FIRST_PAGE).rows()))
                 .map(list -> {
-                    assertThat(list.get()).hasSize(cases);
-                    return APPLICATION.count(list::get).statements();
+                    Runnable read = () -> assertThat(list.get()).hasSize(cases);
+                    read.run();
+                    return APPLICATION.count(read).statements();
                 })
                 .toList();
     }
