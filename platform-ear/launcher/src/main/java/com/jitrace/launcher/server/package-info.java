@@ -12,6 +12,11 @@
  * trained on the installed JDK with real scans. A training server starts half again as slowly, and needs up to half a
  * minute to write its recording, which would lengthen a stop. Linking the classes of our archive ahead of time
  * ({@code -XX:+AOTClassLinking}) needs no training and gains nothing, and neither does a higher priority for the compiler.
+ * Less inlining makes neither a start nor its first scans faster.
+ *
+ * <p>Our own classes stay inside the application, where Payara looks for beans. The class archive covers them there
+ * too, and only the unused cache would gain from having them on the class path. Weld takes a quarter of the main
+ * thread's time, so even half as many beans would shorten a start by only an eighth.
  */
 @NullMarked
 package com.jitrace.launcher.server;
