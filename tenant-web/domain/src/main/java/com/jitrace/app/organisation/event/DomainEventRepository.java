@@ -7,8 +7,10 @@ import jakarta.inject.Inject;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,6 +20,9 @@ import org.hibernate.Session;
 /** The events in the open database, and their counters. */
 @Dependent
 class DomainEventRepository {
+
+    private static final int HEIGHT_DIGITS = 10;
+    private static final int POSITION_DIGITS = 6;
 
     private final Session session;
     private final EventCursorRepository eventCursorRepository;
@@ -91,14 +96,26 @@ class DomainEventRepository {
         return names;
     }
 
-    void insertAll(List<? extends DomainEvent> events, long now) {
-        Sql.insert(
-                session,
-                "INSERT INTO domain_event (type, event_key, happened_at, data)",
-                events.stream()
-                        .map(event -> List.of(event.type(), event.key(), now, StoredEvent.dataOf(event)))
-                        .toList(),
-                " ON DUPLICATE KEY UPDATE id = id");
+    /** Drops the event if one of its type has its key. */
+    void insertOnce(DomainEvent event, long now) {
+        Sql.of(
+                        "INSERT INTO domain_event (type, event_key, happened_at, data) VALUES (?, ?, ?, ?) ON DUPLICATE KEY UPDATE id = id",
+                        event.type(),
+                        event.key(),
+                        now,
+                        StoredEvent.dataOf(event))
+                .execute(session);
+    }
+
+    /** The unique index gets each event's height and position instead of its key, so that it stays small and grows only at its ends. */
+    void insertOfBlock(long height, List<? extends DomainEvent> events, long now) {
+        HexFormat hex = HexFormat.of();
+        List<List<?>> rows = new ArrayList<>();
+        for (DomainEvent event : events) {
+            String position = hex.toHexDigits(height, HEIGHT_DIGITS) + hex.toHexDigits(rows.size(), POSITION_DIGITS);
+            rows.add(List.of(event.type(), position, event.key(), now, StoredEvent.dataOf(event)));
+        }
+        Sql.insert(session, "INSERT INTO domain_event (type, event_key, key_in_block, happened_at, data)", rows, "");
     }
 
     long nextDueAt(List<DomainEventListener> all) {
@@ -136,7 +153,7 @@ class DomainEventRepository {
         return new StoredEvent(
                 row.getLong("number"),
                 row.getString("type"),
-                row.getString("event_key"),
+                Objects.requireNonNullElse(row.getString("key_in_block"), row.getString("event_key")),
                 row.getLong("happened_at"),
                 row.getString("data"));
     }

@@ -41,20 +41,20 @@ public class EventPublisher {
 
     /** Writes into the log of the organisation in whose database the session works. */
     public void publish(DomainEvent event) {
-        insert(List.of(event));
+        domainEventRepository.insertOnce(event, clock.millis());
+        announce(List.of(event));
     }
 
     /** Publishes the events of a certified block, unless that was done before the read model was rebuilt. */
     public void publishBlock(long height, List<? extends DomainEvent> events) {
         if (!events.isEmpty() && domainEventRepository.lockCounter(EventLogCounterKind.BLOCKS) < height) {
             domainEventRepository.setCounter(EventLogCounterKind.BLOCKS, height);
-            insert(events);
+            domainEventRepository.insertOfBlock(height, events, clock.millis());
+            announce(events);
         }
     }
 
-    private void insert(List<? extends DomainEvent> events) {
-        long now = clock.millis();
-        domainEventRepository.insertAll(events, now);
+    private void announce(List<? extends DomainEvent> events) {
         OrganisationId organisation = databases.workingFor();
         databases.afterCommit(() -> watchers.forEach(watcher -> watcher.published(organisation)));
         if (eventListenerRegistry.want(events.stream().map(DomainEvent::type).collect(Collectors.toSet()))) {

@@ -65,6 +65,22 @@ public class EventDispatcherTest {
     }
 
     @Test
+    void theEventsOfABlockKeepTheirKeysAndArePublishedOnce() {
+        // a brand of its own, because this block is higher than those that the chain will make
+        OrganisationId brand = TestOrganisation.brand(APPLICATION, "Far ahead").id();
+        List<Happened> events = List.of(new Happened(type, "f0:1", ""), new Happened(type, "0a:0", ""));
+        for (int round = 0; round < 2; round++) {
+            databases.inTransaction(brand, () -> {
+                eventPublisher.publishBlock(1L << 33, events);
+                return true;
+            });
+        }
+        assertThat(eventLog.after(brand, 0, Set.of(type), 9))
+                .extracting(StoredEvent::key)
+                .containsExactly("f0:1", "0a:0");
+    }
+
+    @Test
     void anEventThatCommitsAfterAYoungerOneIsNotSkipped() {
         databases.inTransaction(BRAND, () -> {
             eventPublisher.publish(new Happened(type, "slow", ""));
