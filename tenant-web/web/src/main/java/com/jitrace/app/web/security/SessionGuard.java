@@ -79,6 +79,7 @@ public final class SessionGuard {
 
     /** Signs in with a new session id and a new secret, so that values from before the sign-in are useless. */
     public void begin(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
+        boolean hadSession = request.getSession(false) != null;
         HttpSession session = request.getSession(true);
         request.changeSessionId();
         int version =
@@ -86,7 +87,10 @@ public final class SessionGuard {
         UserSessionStore.Kept begun =
                 new UserSessionStore.Kept(who.accountId(), version, session.getLastAccessedTime());
         hold(session, who, begun);
-        bind(session, response);
+        // SessionSecretRequestWrapper may have just given a new session its secret
+        if (hadSession || named(session).isEmpty()) {
+            bind(session, response);
+        }
         named(session).ifPresent(hash -> kept.keep(hash, begun));
     }
 

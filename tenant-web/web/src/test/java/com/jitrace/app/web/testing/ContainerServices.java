@@ -1,13 +1,11 @@
 package com.jitrace.app.web.testing;
 
-import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.chain.adapter.http.ChainHttpApi;
 import com.jitrace.chain.gateway.ChainGateway;
 import com.jitrace.chain.node.Node;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import jakarta.security.enterprise.identitystore.IdentityStoreHandler;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +23,6 @@ class ContainerServices {
     @RequestScoped
     HttpServletRequest request() {
         return Objects.requireNonNull(request, "no HTTP request on this thread");
-    }
-
-    @Produces
-    static IdentityStoreHandler stores(AccountIdentityStore accountIdentityStore) {
-        return accountIdentityStore::validate;
     }
 
     @Produces

@@ -31,7 +31,6 @@ import com.jitrace.app.web.security.SupportAccessFilter;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.CodeGuessLimiter;
 import com.jitrace.app.web.security.address.HiddenCodeLimiter;
-import com.jitrace.app.web.security.signin.AccountIdentityStore;
 import com.jitrace.app.web.security.signin.CallerAuthentication;
 import com.jitrace.app.web.security.signin.ReadModelCatchUpFilter;
 import com.jitrace.app.web.template.LegalLinks;
@@ -74,7 +73,6 @@ public final class WebBeans implements Extension {
     private static final List<Class<?>> PUBLIC = List.of(
             ContainerServices.class,
             BikePack.class,
-            AccountIdentityStore.class,
             AnonymousRateLimits.class,
             CallerAuthentication.class,
             CodeGuessLimiter.class,
@@ -102,8 +100,7 @@ public final class WebBeans implements Extension {
             "publicpage.PageCookies",
             "publicpage.HiddenCodeForm",
             "publicpage.ItemPageBuilder",
-            "security.SecurityFilter$Settled",
-            "security.signin.SignInDelayReason");
+            "security.SecurityFilter$Settled");
 
     /** The beans of the console's lists whose exports are imported again. An export needs no Faces. */
     private static final List<String> OF_LISTS = List.of(

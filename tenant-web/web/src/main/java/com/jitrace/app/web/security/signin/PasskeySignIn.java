@@ -1,5 +1,6 @@
 package com.jitrace.app.web.security.signin;
 
+import com.jitrace.app.organisation.account.SignedInUser;
 import com.jitrace.app.organisation.factor.PasskeySignInService;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.web.security.SessionGuard;
@@ -7,6 +8,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.Optional;
 
 /** Signs users in with a passkey. */
 @RequestScoped
@@ -27,13 +29,11 @@ public class PasskeySignIn {
 
     /** A passkey is both factors: the device, and what unlocks it. It cannot be guessed, so it is never delayed. */
     public boolean signIn(HttpServletRequest request, HttpServletResponse response, String answer) {
-        boolean welcome = passkeySignInService
-                .signIn(answer)
-                .filter(who -> signInFlow.admit(request, response, who))
-                .isPresent();
-        if (welcome) {
+        Optional<SignedInUser> recognised = passkeySignInService.signIn(answer);
+        recognised.ifPresent(who -> {
+            signInFlow.admit(request, response, who);
             sessionAssuranceService.confirm(SessionGuard.name(request));
-        }
-        return welcome;
+        });
+        return recognised.isPresent();
     }
 }

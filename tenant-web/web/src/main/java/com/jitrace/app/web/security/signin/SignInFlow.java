@@ -1,16 +1,16 @@
 package com.jitrace.app.web.security.signin;
 
+import com.jitrace.app.limit.NoFreeSlotException;
+import com.jitrace.app.organisation.account.AccountService;
+import com.jitrace.app.organisation.account.CurrentUser;
 import com.jitrace.app.organisation.account.SignedInUser;
+import com.jitrace.app.organisation.account.UserActionChannel;
 import com.jitrace.app.text.Language;
 import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.security.address.AnonymousRateLimits;
 import com.jitrace.app.web.security.address.ClientAddress;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.security.enterprise.AuthenticationStatus;
-import jakarta.security.enterprise.SecurityContext;
-import jakarta.security.enterprise.authentication.mechanism.http.AuthenticationParameters;
-import jakarta.security.enterprise.credential.UsernamePasswordCredential;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Optional;
@@ -28,46 +28,44 @@ public class SignInFlow {
     /** The next attempt is possible after this many seconds. */
     public record Wait(long seconds) implements Outcome {}
 
-    private final SecurityContext security;
+    private final AccountService accountService;
     private final SessionGuard sessions;
-    private final SignInDelayReason signInDelayReason;
+    private final CurrentUser currentUser;
     private final AnonymousRateLimits rateLimits;
 
     @Inject
     SignInFlow(
-            SecurityContext security,
+            AccountService accountService,
             SessionGuard sessions,
-            SignInDelayReason signInDelayReason,
+            CurrentUser currentUser,
             AnonymousRateLimits rateLimits) {
-        this.security = security;
+        this.accountService = accountService;
         this.sessions = sessions;
-        this.signInDelayReason = signInDelayReason;
+        this.currentUser = currentUser;
         this.rateLimits = rateLimits;
     }
 
+    /** Throws {@link NoFreeSlotException} if the server is too busy to check the password; such a try counts for nobody. */
     public Outcome signIn(HttpServletRequest request, HttpServletResponse response, String name, String password) {
         long wait = rateLimits.signIns().waitSeconds(ClientAddress.of(request));
         if (wait > 0) {
             return new Wait(wait);
         }
-        AuthenticationStatus status = security.authenticate(
-                request,
-                response,
-                AuthenticationParameters.withParams().credential(new UsernamePasswordCredential(name, password)));
-        if (status == AuthenticationStatus.SUCCESS) {
+        AccountService.SignIn checked = accountService.signIn(name, password);
+        if (checked instanceof AccountService.Welcome welcome) {
+            admit(request, response, welcome.who());
             return new Welcome();
         }
-        signInDelayReason.throwIfBusy();
         rateLimits.signIns().tried(ClientAddress.of(request));
-        return signInDelayReason.seconds() > 0 ? new Wait(signInDelayReason.seconds()) : new Wrong();
+        return checked instanceof AccountService.WaitFirst first && first.seconds() > 0
+                ? new Wait(first.seconds())
+                : new Wrong();
     }
 
-    boolean admit(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
-        return security.authenticate(
-                        request,
-                        response,
-                        AuthenticationParameters.withParams().credential(new PasswordlessCredential(who)))
-                == AuthenticationStatus.SUCCESS;
+    /** Begins a session for a person whom a use case has recognised. The rest of this request works for that person. */
+    void admit(HttpServletRequest request, HttpServletResponse response, SignedInUser who) {
+        sessions.begin(request, response, who);
+        currentUser.actAs(who, UserActionChannel.REQUEST);
     }
 
     public void signOut(HttpServletRequest request, HttpServletResponse response) {

@@ -105,7 +105,8 @@ public class SignOnServlet extends HttpServlet {
         SignedInUser who =
                 signOnService.finish(organisation, attempt, state, Objects.toString(request.getParameter("code"), ""));
         PreferenceCookies.keep(response, LAST_ORGANISATION, organisation.value(), REMEMBERED_SECONDS);
-        return signInFlow.admit(request, response, who) ? "/console/home.xhtml" : "/console/signin.xhtml";
+        signInFlow.admit(request, response, who);
+        return "/console/home.xhtml";
     }
 
     private String cookieName() {

@@ -2,6 +2,7 @@ package com.jitrace.app.web.security.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.organisation.account.ApiKeyAuthenticator;
 import com.jitrace.app.organisation.factor.SessionAssuranceService;
 import com.jitrace.app.organisation.signon.SignOnService;
 import com.jitrace.app.organisation.tenancy.DatabaseDeadline;
@@ -11,9 +12,6 @@ import com.jitrace.app.testing.TestSessions;
 import com.jitrace.app.web.security.SecurityFilter;
 import com.jitrace.app.web.security.SessionGuard;
 import com.jitrace.app.web.testing.ApiClient;
-import jakarta.security.enterprise.AuthenticationStatus;
-import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
-import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -52,31 +50,21 @@ class CallerAuthenticationIT {
                 new Class<?>[] {HttpServletRequest.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "getRequestURI" -> path;
-                    case "getHeader" -> "Bearer unknown";
+                    case "getHeader" -> {
+                        // the header is read under the same deadline as the key's row
+                        TestSessions.readOnlyControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
+                        yield "Bearer unknown";
+                    }
                     case "setAttribute" -> attributes.add(arguments[0]);
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
         new CallerAuthentication(
-                        credential -> {
-                            TestSessions.readOnlyControl(Sql.of("SELECT SLEEP(?)", seconds)::number);
-                            return CredentialValidationResult.INVALID_RESULT;
-                        },
+                        application.the(ApiKeyAuthenticator.class),
                         application.the(SessionGuard.class),
                         application.the(SessionAssuranceService.class),
                         application.the(SignOnService.class),
                         new DatabaseDeadline.Limit(Duration.ofMillis(300)))
-                .identify(request, new Nobody());
+                .identify(request);
         return attributes;
-    }
-
-    private static final class Nobody extends HttpMessageContextWrapper {
-        Nobody() {
-            super(null);
-        }
-
-        @Override
-        public AuthenticationStatus doNothing() {
-            return AuthenticationStatus.NOT_DONE;
-        }
     }
 }
