@@ -5,6 +5,7 @@ import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.sync.document.ChainReferencedDocumentRepository;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
 import com.jitrace.app.sync.readmodel.ItemRun;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.UnitRepository;
 import com.jitrace.app.text.IndexSpan;
@@ -12,16 +13,38 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the recalled ones among some items, with the words that every consumer can read, in the open database of their brand. */
 @Dependent
 public class RecalledItemFinder {
+    /** Up to so many items, their own runs are read. For more, it is quicker to read those of the recalled lots and units. */
+    private static final int SMALL_HULL_ITEMS_MAX = 2_000;
+
     /** The brand's words: what is wrong and what to do; the remedy is "" when there is none. */
     public record Words(String reason, String remedy) {}
 
-    /** The range from the first to the last of the relevant items of a batch. */
-    public record Hull(BatchRef ref, ProductId product, IndexSpan span) {}
+    /**
+     * The relevant items of a batch. What is found may also cover items between them.
+     *
+     * @param spans ascending, and at least one
+     */
+    public record Hull(BatchRef ref, ProductId product, List<IndexSpan> spans) {
+        public Hull(BatchRef ref, ProductId product, IndexSpan span) {
+            this(ref, product, List.of(span));
+        }
+
+        IndexSpan span() {
+            return new IndexSpan(spans.getFirst().first(), spans.getLast().last());
+        }
+
+        boolean isSmall() {
+            return spans.stream().mapToLong(IndexSpan::count).sum() <= SMALL_HULL_ITEMS_MAX;
+        }
+    }
 
     /** Recalled items within a hull. */
     public record Found(Hull hull, IndexSpan span, Words words) {
@@ -50,12 +73,12 @@ public class RecalledItemFinder {
 
     public List<Found> among(List<Hull> hulls) {
         List<Found> all = new ArrayList<>();
+        Map<Hull, List<ItemStateRun>> runsByHull = new HashMap<>();
         for (CertifiedRecall recall : readModelQueries.recallsInForce()) {
-            Words words = words(recall);
-            for (Hull hull : hulls) {
-                spans(recall.target(), hull).stream()
-                        .flatMap(span -> span.and(hull.span()).stream())
-                        .forEach(span -> all.add(new Found(hull, span, words)));
+            Map<Hull, List<IndexSpan>> covered = covered(recall.target(), hulls, runsByHull);
+            if (!covered.isEmpty()) {
+                Words words = words(recall);
+                covered.forEach((hull, spans) -> spans.forEach(span -> all.add(new Found(hull, span, words))));
             }
         }
         return merged(all);
@@ -92,22 +115,49 @@ public class RecalledItemFinder {
         return words.replaceFirst("[.。\\s]+$", "");
     }
 
-    /** The items of the hull's batch that a recall covers. */
-    private List<IndexSpan> spans(CertifiedRecall.Target target, Hull hull) {
-        return switch (target.scope()) {
-            case "product" -> target.target().equals(hull.product().value()) ? List.of(hull.span()) : List.of();
-            case "batch", "items" ->
-                target.target().equals(hull.ref().value())
-                        ? List.of(new IndexSpan(target.first(), target.last()))
-                        : List.of();
-            case "lot" -> spans(readModelQueries.madeIn(target.target()), hull);
-            default -> spans(unitRepository.contents(target.target()), hull);
-        };
+    /** The items that a recall covers, for those hulls that have any. */
+    private Map<Hull, List<IndexSpan>> covered(
+            CertifiedRecall.Target target, List<Hull> hulls, Map<Hull, List<ItemStateRun>> runsByHull) {
+        Map<Hull, List<IndexSpan>> covered = new LinkedHashMap<>();
+        for (Hull hull : hulls) {
+            List<IndexSpan> spans = switch (target.scope()) {
+                case "product" -> target.target().equals(hull.product().value()) ? List.of(hull.span()) : List.of();
+                case "batch", "items" ->
+                    target.target().equals(hull.ref().value())
+                            ? List.of(new IndexSpan(target.first(), target.last()))
+                            : List.of();
+                default ->
+                    hull.isSmall()
+                            ? amongRuns(
+                                    target,
+                                    runsByHull.computeIfAbsent(
+                                            hull, unread -> readModelQueries.runs(hull.ref(), hull.spans())))
+                            : ofLotOrUnit(target, hull.ref());
+            };
+            spans.stream()
+                    .flatMap(span -> span.and(hull.span()).stream())
+                    .forEach(span -> covered.computeIfAbsent(hull, first -> new ArrayList<>())
+                            .add(span));
+        }
+        return covered;
     }
 
-    private static List<IndexSpan> spans(List<ItemRun> rows, Hull hull) {
+    private List<IndexSpan> amongRuns(CertifiedRecall.Target target, List<ItemStateRun> runs) {
+        return runs.stream()
+                .filter(run -> target.scope().equals("lot")
+                        ? run.state().lot().equals(target.target())
+                        : unitRepository.around(run.state().unit()).stream()
+                                .anyMatch(unit -> unit.id().equals(target.target())))
+                .map(ItemStateRun::span)
+                .toList();
+    }
+
+    private List<IndexSpan> ofLotOrUnit(CertifiedRecall.Target target, BatchRef ref) {
+        List<ItemRun> rows = target.scope().equals("lot")
+                ? readModelQueries.madeIn(target.target())
+                : unitRepository.contents(target.target());
         return rows.stream()
-                .filter(row -> row.ref().equals(hull.ref()))
+                .filter(row -> row.ref().equals(ref))
                 .map(row -> row.run().span())
                 .toList();
     }

@@ -13,6 +13,7 @@ import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.CertifiedBatch;
 import com.jitrace.app.sync.readmodel.CertifiedLot;
 import com.jitrace.app.sync.readmodel.CertifiedRecall;
+import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.PartQueries;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.sync.readmodel.RecallCache;
@@ -166,7 +167,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
                                         .batch(new BatchRef(some.batch()))
                                         .map(CertifiedBatch::productId)
                                         .orElse(ProductId.NONE),
-                                hull(some)))
+                                ItemStateRun.spansOf(some)))
                         .toList())
                 .stream()
                 .flatMap(found -> goods(ItemSet.of(

@@ -16,6 +16,7 @@ import com.jitrace.chain.entry.IndexRanges;
 import com.jitrace.chain.entry.RecallScope;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,14 +49,32 @@ final class RecallAffectedItemFinder {
             if (spans.isEmpty()) {
                 return Optional.empty();
             }
-            for (ItemNumberRange span : spans.get()) {
-                for (ItemStateRun run : readModelQueries.runs(span.ref(), span.first(), span.last())) {
-                    effect = effect.and(
-                            run, span.first(), span.last(), opened.computeIfAbsent(span.ref(), this::openedByIndex));
-                }
+            for (ItemRun items : runs(spans.get())) {
+                effect = effect.and(items.run(), opened.computeIfAbsent(items.ref(), this::openedByIndex));
             }
         }
         return scopes.isEmpty() ? Optional.empty() : Optional.of(effect);
+    }
+
+    /** The runs of these items, cut to them. A lot of a packing line has a span for each item, so the spans of a batch are read together. */
+    private List<ItemRun> runs(List<ItemNumberRange> spans) {
+        List<ItemRun> all = new ArrayList<>();
+        spans.stream()
+                .sorted(Comparator.comparingInt(ItemNumberRange::first))
+                .collect(Collectors.groupingBy(
+                        ItemNumberRange::ref, Collectors.mapping(ItemNumberRange::span, Collectors.toList())))
+                .forEach((ref, ofBatch) -> {
+                    NavigableMap<Integer, ItemStateRun> byLast = new TreeMap<>();
+                    readModelQueries.runs(ref, ofBatch).forEach(run -> byLast.put(run.last(), run));
+                    ofBatch.forEach(span -> byLast.tailMap(span.first()).values().stream()
+                            .takeWhile(run -> run.first() <= span.last())
+                            .map(run -> new ItemStateRun(
+                                    Math.max(run.first(), span.first()),
+                                    Math.min(run.last(), span.last()),
+                                    run.state()))
+                            .forEach(run -> all.add(new ItemRun(ref, run))));
+                });
+        return all;
     }
 
     private NavigableMap<Integer, OpenedItem> openedByIndex(BatchRef ref) {
@@ -71,9 +90,8 @@ final class RecallAffectedItemFinder {
     /** The states that the covered items are in. */
     Set<ItemState> states(List<RecallScope> scopes) {
         return scopes.stream()
-                .flatMap(scope -> spans(scope).orElse(List.of()).stream())
-                .flatMap(span -> readModelQueries.runs(span.ref(), span.first(), span.last()).stream())
-                .map(ItemStateRun::state)
+                .flatMap(scope -> runs(spans(scope).orElse(List.of())).stream())
+                .map(items -> items.run().state())
                 .collect(Collectors.toSet());
     }
 

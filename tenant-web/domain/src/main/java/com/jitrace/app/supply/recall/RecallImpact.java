@@ -82,17 +82,16 @@ public record RecallImpact(
     }
 
     /**
-     * Adds the items {@code first} to {@code last} of a run. An opened item is with a buyer, so it counts as sold.
+     * Adds the items of a run. An opened item is with a buyer, so it counts as sold.
      *
      * @param opened those of its batch, by their index
      */
-    RecallImpact and(ItemStateRun run, int first, int last, NavigableMap<Integer, OpenedItem> opened) {
-        int from = Math.max(run.first(), first);
-        int to = Math.min(run.last(), last);
-        long rest = to - from + 1L;
+    RecallImpact and(ItemStateRun run, NavigableMap<Integer, OpenedItem> opened) {
+        long rest = run.span().count();
         RecallImpact all = this;
         if (run.state().status().equals(ItemState.RELEASED)) {
-            for (OpenedItem item : opened.subMap(from, true, to, true).values()) {
+            for (OpenedItem item :
+                    opened.subMap(run.first(), true, run.last(), true).values()) {
                 all = all.and(run.state().soldIn(item.place()), 1);
                 rest--;
             }

@@ -168,7 +168,7 @@ public class ReadModelQueries {
 
     /** The runs of a batch that overlap first…last, ascending. */
     public List<ItemStateRun> runs(BatchRef ref, int first, int last) {
-        return itemRunTableRepository.read(ItemRunTable.READ_MODEL, ref, List.of(new IndexSpan(first, last))).stream()
+        return runs(ref, List.of(new IndexSpan(first, last))).stream()
                 .filter(run -> run.last() >= first && run.first() <= last)
                 .toList();
     }
@@ -201,6 +201,11 @@ public class ReadModelQueries {
             }
             return true;
         });
+    }
+
+    /** The runs that overlap these ascending spans, ascending. Runs beside the spans may be among them. */
+    public List<ItemStateRun> runs(BatchRef ref, List<IndexSpan> spans) {
+        return itemRunTableRepository.read(ItemRunTable.READ_MODEL, ref, spans);
     }
 
     /** Every run of a batch, ascending. */

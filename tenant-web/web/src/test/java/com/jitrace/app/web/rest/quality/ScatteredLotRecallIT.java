@@ -1,0 +1,49 @@
+package com.jitrace.app.web.rest.quality;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.jitrace.app.testing.DatabaseWork;
+import com.jitrace.app.testing.TestApplication;
+import com.jitrace.app.web.testing.Batch;
+import com.jitrace.app.web.testing.Body;
+import com.jitrace.app.web.testing.TestBrand;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A packing line takes labels in any order, so its lot has a run for each item. */
+class ScatteredLotRecallIT {
+    private static final int ITEMS_PER_LOT = 1_000;
+    private static final TestApplication APPLICATION = TestApplication.running();
+    private static final TestBrand BRAND = TestBrand.shared();
+
+    @Test
+    void neitherTheRecallNorASaleOfAnotherLotCostsAQueryOrARowForEachRecalledItem() {
+        Batch jam = BRAND.issued(BRAND.product("Scattered jam"), 2 * ITEMS_PER_LOT);
+        BRAND.admin.record("releases", everySecond(jam, 0).and("lot", "JAM-EVEN"));
+        BRAND.admin.record("releases", everySecond(jam, 1).and("lot", "JAM-ODD"));
+
+        DatabaseWork recall = APPLICATION.count(() -> BRAND.approved(
+                "recalls", Body.of("lot", "JAM-EVEN").and("reason", "Glass").and("remedy", "Return it")));
+        DatabaseWork sale = APPLICATION.count(() ->
+                BRAND.admin.post("sales", jam.items(501, 501).in("FR-GES")).expect(202));
+
+        assertThat(recall.statements()).isLessThan(ITEMS_PER_LOT);
+        assertThat(sale.rowsRead()).isLessThan(ITEMS_PER_LOT / 2);
+        assertThat(BRAND.admin
+                        .post("sales", jam.items(502, 503).in("FR-GES"))
+                        .expect(422)
+                        .rows("errors"))
+                .singleElement()
+                .asString()
+                .contains("recalled", "Glass");
+    }
+
+    private static Body everySecond(Batch batch, int first) {
+        return Body.of(
+                        "codes",
+                        IntStream.range(0, ITEMS_PER_LOT)
+                                .mapToObj(at -> batch.code(first + 2 * at))
+                                .toList())
+                .in("FR-GES");
+    }
+}
