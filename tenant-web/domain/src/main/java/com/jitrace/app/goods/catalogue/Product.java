@@ -12,6 +12,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.hibernate.annotations.NaturalId;
 
 /** A product (trade item) of a brand with the newest version of its data. */
 @Entity
@@ -23,7 +24,9 @@ public class Product {
     @Id
     private String id;
 
+    @NaturalId
     private String gtin;
+
     private String name;
     private String sheet;
     private String sheetHash;

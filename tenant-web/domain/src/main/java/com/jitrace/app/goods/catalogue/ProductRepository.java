@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.hibernate.KeyType;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code product} in the open database. */
@@ -40,10 +41,9 @@ public class ProductRepository {
                 .texts(session);
     }
 
+    /** Not by a query, before which Hibernate would check each product of the session for changes, for each row of a file. */
     public Optional<Product> findByGtin(Gtin gtin) {
-        return session.createQuery("from Product p where p.gtin = :gtin", Product.class)
-                .setParameter("gtin", gtin.value())
-                .uniqueResultOptional();
+        return Optional.ofNullable(session.find(Product.class, gtin.value(), KeyType.NATURAL));
     }
 
     public List<String> gtins() {

@@ -5,12 +5,14 @@ import com.jitrace.app.organisation.tenancy.Sql;
 import com.jitrace.chain.entry.CanonicalJson;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
+import jakarta.persistence.Tuple;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.hibernate.Session;
 
 /** Reads and writes the table {@code product_version} in the open database. */
@@ -64,6 +66,18 @@ public class ProductVersionRepository {
                         ProductVersion.class)
                 .setParameter("product", Sql.ascii(product))
                 .list();
+    }
+
+    /** The number of the newest version, by the id of each of these products that has one. */
+    Map<String, Integer> newestNumbers(List<ProductId> products) {
+        return session
+                .createQuery(
+                        "select v.id.productId, max(v.id.version) from ProductVersion v where v.id.productId in (:products) group by v.id.productId",
+                        Tuple.class)
+                .setParameterList("products", products.stream().map(Sql::ascii).toList())
+                .list()
+                .stream()
+                .collect(Collectors.toMap(row -> row.get(0, String.class), row -> row.get(1, Integer.class)));
     }
 
     void insert(ProductVersion productVersion) {

@@ -16,7 +16,9 @@ import com.jitrace.chain.entry.Statement;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -148,9 +150,11 @@ class ProductVersionWriter {
     }
 
     private void storeVersions(List<Change> changes, long outboxRow, String author) {
+        Map<String, Integer> newest = new HashMap<>(productVersionRepository.newestNumbers(
+                changes.stream().map(change -> change.product().id()).toList()));
         for (Change change : changes) {
             ProductId product = change.product().id();
-            int version = productVersionRepository.versionsOf(product).size() + 1;
+            int version = newest.merge(product.value(), 1, Integer::sum);
             productVersionRepository.insert(new ProductVersion(
                     new ProductVersion.Id(product.value(), version),
                     change.product(),

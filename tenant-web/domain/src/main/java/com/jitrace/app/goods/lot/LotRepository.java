@@ -94,8 +94,7 @@ public class LotRepository {
                 .setParameter("product", Sql.ascii(product))
                 .setParameter("label", tidy(typed))
                 .uniqueResultOptional()
-                .or(() -> labelled(typed).stream()
-                        .filter(lot -> lot.productId().equals(product))
+                .or(() -> labelled(typed, Sql.of("product_id = ?", Sql.ascii(product))).stream()
                         .findFirst());
     }
 
@@ -112,6 +111,10 @@ public class LotRepository {
 
     /** The lots with this label, of any product, oldest first. Capitals, widths and the kinds of blanks and dashes do not matter. */
     public List<ProductionLot> labelled(String label) {
+        return labelled(label, Sql.of("TRUE"));
+    }
+
+    private List<ProductionLot> labelled(String label, Sql condition) {
         // stored labels may have any spelling, so the database only narrows them down to those with these letters and
         // digits
         String alike = tidy(label)
@@ -120,7 +123,8 @@ public class LotRepository {
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining("%", "%", "%"));
         return Sql.of(
-                        "SELECT id, label FROM production_lot WHERE label COLLATE utf8mb4_unicode_ci LIKE ? ORDER BY created_at, id",
+                        "SELECT id, label FROM production_lot WHERE ? AND label COLLATE utf8mb4_unicode_ci LIKE ? ORDER BY created_at, id",
+                        condition,
                         alike)
                 .list(session, row -> Map.entry(row.getString("id"), row.getString("label")))
                 .stream()
