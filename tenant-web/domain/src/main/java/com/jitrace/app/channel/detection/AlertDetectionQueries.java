@@ -27,6 +27,10 @@ import org.hibernate.Session;
 /** Finds the sightings, deliveries and returns from which alerts are made. */
 @Dependent
 class AlertDetectionQueries {
+    /** Left to itself, the server goes through all items of each mark for each sighting, instead of those of the sighting's batch. */
+    private static final String MARKED_ITEMS =
+            "goods_mark_item i FORCE INDEX (PRIMARY) STRAIGHT_JOIN goods_mark m ON m.id = i.mark_id";
+
     private static final int STRONG_FROM_MISSING_ITEMS = 100;
 
     record ReturnedItems(ItemNumberRange items, String place, long leaf) {}
@@ -171,7 +175,7 @@ class AlertDetectionQueries {
     /** Selects {@code ref, first_index, last_index, since} of the lost and stolen items. */
     private static Sql lostItems() {
         return Sql.of(
-                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark IN (?)",
+                "SELECT i.*, m.marked_at AS since FROM " + MARKED_ITEMS + " WHERE m.mark IN (?)",
                 GoodsMarkKind.stoppingNames());
     }
 
@@ -189,7 +193,8 @@ class AlertDetectionQueries {
     private Sql isTester(String table) {
         return Sql.of(
                 "(" + table
-                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE m.mark = 'TESTER' AND i.ref = "
+                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM " + MARKED_ITEMS
+                        + " WHERE m.mark = 'TESTER' AND i.ref = "
                         + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index))",
                 goodsMarkRepository.testerProductIds());
     }

@@ -11,6 +11,7 @@ import com.jitrace.app.geo.AdministrativeDivisions;
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.identifier.PartyId;
 import com.jitrace.app.identifier.ProductId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -41,6 +42,9 @@ public class FilteredCheckTotalQueries {
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
     private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
+    /** One page asks for them for each of its figures. */
+    private static final QueryCache.Query<List<String>> SUSPECTED =
+            new QueryCache.Query<>(ids -> 80 * ids.size(), "item_sighting", "alert");
 
     /**
      * The checks that a filter selects.
@@ -73,10 +77,15 @@ public class FilteredCheckTotalQueries {
     private final ChannelMapTotalQueries channelMapTotalQueries;
     private final CityCheckQueries cityCheckQueries;
     private final Session session;
+    private final QueryCache cache;
 
     @Inject
     FilteredCheckTotalQueries(
-            ChannelMapTotalQueries channelMapTotalQueries, CityCheckQueries cityCheckQueries, Session session) {
+            ChannelMapTotalQueries channelMapTotalQueries,
+            CityCheckQueries cityCheckQueries,
+            Session session,
+            QueryCache cache) {
+        this.cache = cache;
         this.channelMapTotalQueries = channelMapTotalQueries;
         this.cityCheckQueries = cityCheckQueries;
         this.session = session;
@@ -398,6 +407,10 @@ public class FilteredCheckTotalQueries {
      * figure alone and in a chart.
      */
     public List<String> suspectedPartners(long lastDay) {
+        return cache.get(SUSPECTED, List.of(lastDay), () -> List.copyOf(readSuspectedPartners(lastDay)));
+    }
+
+    private List<String> readSuspectedPartners(long lastDay) {
         long firstDay = lastDay - ChannelMapFilter.DAYS_MAX + 1;
         return Sql.of(
                         "SELECT holder FROM " + BY_CITY

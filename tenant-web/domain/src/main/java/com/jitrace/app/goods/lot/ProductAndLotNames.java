@@ -7,11 +7,13 @@ import com.jitrace.app.identifier.ProductId;
 import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.ItemNumberRange;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,22 +23,28 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class ProductAndLotNames implements GoodsNames {
     private static final int LOTS_MAX = 3;
+    /** A list of tasks names the goods of each of its rows. */
+    private static final QueryCache.Query<Optional<String>> PRODUCT_OF_BATCH =
+            new QueryCache.Query<>("rm_batch", "product");
 
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
     private final ProductRepository productRepository;
     private final LotRepository lotRepository;
+    private final QueryCache cache;
 
     @Inject
     ProductAndLotNames(
             Databases databases,
             ReadModelQueries readModelQueries,
             ProductRepository productRepository,
-            LotRepository lotRepository) {
+            LotRepository lotRepository,
+            QueryCache cache) {
         this.databases = databases;
         this.readModelQueries = readModelQueries;
         this.productRepository = productRepository;
         this.lotRepository = lotRepository;
+        this.cache = cache;
     }
 
     @Override
@@ -60,9 +68,11 @@ class ProductAndLotNames implements GoodsNames {
         if (!subject.matches("[0-9A-Z]{5}([ /][0-9,–]+)?")) {
             return Optional.empty();
         }
-        return readModelQueries
-                .batch(new BatchRef(subject.substring(0, 5)))
-                .flatMap(batch -> product(batch.productId()))
+        BatchRef ref = new BatchRef(subject.substring(0, 5));
+        return cache.get(
+                        PRODUCT_OF_BATCH,
+                        List.of(ref),
+                        () -> readModelQueries.batch(ref).flatMap(batch -> product(batch.productId())))
                 .map(name ->
                         name + ItemNumberRange.read(subject).map(this::lots).orElse(""));
     }

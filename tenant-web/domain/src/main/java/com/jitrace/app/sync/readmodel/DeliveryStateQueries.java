@@ -2,6 +2,7 @@ package com.jitrace.app.sync.readmodel;
 
 import com.jitrace.app.geo.AreaHierarchy;
 import com.jitrace.app.identifier.PartyId;
+import com.jitrace.app.organisation.tenancy.QueryCache;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
@@ -28,6 +29,10 @@ public class DeliveryStateQueries {
             "SELECT p.party_id FROM partner p WHERE (p.silent OR NOT ?)", StockQueries.hasHeldGoods("p.party_id"));
 
     private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
+
+    /** One page asks for them for each of its lists and figures. */
+    private static final QueryCache.Query<List<String>> SILENT_ADDRESSEES =
+            new QueryCache.Query<>(ids -> 80 * ids.size(), "partner", "rm_holding", "rm_shipment");
 
     private record Territory(PartyId toParty, String regions) {}
 
@@ -59,10 +64,12 @@ public class DeliveryStateQueries {
 
     private final StockQueries stockQueries;
     private final Session session;
+    private final QueryCache cache;
 
     @Inject
-    DeliveryStateQueries(StockQueries stockQueries, Session session) {
+    DeliveryStateQueries(StockQueries stockQueries, Session session, QueryCache cache) {
         this.stockQueries = stockQueries;
+        this.cache = cache;
         this.session = session;
     }
 
@@ -73,11 +80,12 @@ public class DeliveryStateQueries {
 
     /** Reads the partners beforehand, which is faster for a query over all goods. The conditions stay equal until more goods are due. */
     public Conditions prepared(String table, long now) {
-        return new Conditions(
-                table,
-                stockQueries.lastDue(now),
-                ids(Sql.of("? AND p.party_id IN (?)", SILENT, StockQueries.addressees())),
-                ids(CONFIRMED));
+        List<String> silent = cache.get(
+                SILENT_ADDRESSEES,
+                List.of(),
+                () -> Sql.of("? AND p.party_id IN (?)", SILENT, StockQueries.addressees())
+                        .texts(session));
+        return new Conditions(table, stockQueries.lastDue(now), listed(silent), listed(CONFIRMED.texts(session)));
     }
 
     /** Returns those of these parties that are silent, without reading all partners, of which a brand may have thousands. */
@@ -91,8 +99,7 @@ public class DeliveryStateQueries {
     }
 
     /** An empty list would become NULL, and so would its negation. */
-    private Sql ids(Sql query) {
-        List<String> ids = query.texts(session);
+    private static Sql listed(List<String> ids) {
         return Sql.of("?", ids.isEmpty() ? List.of("") : ids);
     }
 

@@ -32,7 +32,7 @@ class PrintReportTodoSource implements TodoSource {
                 ? printOrderViewService.toAccept().stream()
                         .map(order -> new Todo(
                                 GoodsNames.before(
-                                        goodsNames.of(
+                                        goodsNames.ofBatch(
                                                 who.organisation(), order.ref().value()),
                                         consolePageContext.say(
                                                 "print.to-accept", order.ref().value())),
