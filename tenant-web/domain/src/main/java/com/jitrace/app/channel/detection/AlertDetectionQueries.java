@@ -27,10 +27,6 @@ import org.hibernate.Session;
 /** Finds the sightings, deliveries and returns from which alerts are made. */
 @Dependent
 class AlertDetectionQueries {
-    /** Left to itself, the server goes through all items of each mark for each sighting, instead of those of the sighting's batch. */
-    private static final String MARKED_ITEMS =
-            "goods_mark_item i FORCE INDEX (PRIMARY) STRAIGHT_JOIN goods_mark m ON m.id = i.mark_id";
-
     private static final int STRONG_FROM_MISSING_ITEMS = 100;
 
     record ReturnedItems(ItemNumberRange items, String place, long leaf) {}
@@ -89,7 +85,7 @@ class AlertDetectionQueries {
     }
 
     CheckSightingRepository sightingsOfLostGoods() {
-        return checkSightingRepository.where(isAmong(lostItems()));
+        return checkSightingRepository.where(isMarked("item_sighting", stopsGoods()));
     }
 
     CheckSightingRepository sightingsOfTesters() {
@@ -123,7 +119,8 @@ class AlertDetectionQueries {
     }
 
     CheckSightingRepository sightingsOfMarkedGoods(long markedGoodsId) {
-        return checkSightingRepository.where(isAmong(lostItems(markedGoodsId)));
+        return checkSightingRepository.where(
+                isMarked("item_sighting", Sql.of("? AND m.id = ?", stopsGoods(), markedGoodsId)));
     }
 
     List<HandledItems> handledLostItems(long markedGoodsId) {
@@ -175,27 +172,34 @@ class AlertDetectionQueries {
     /** Selects {@code ref, first_index, last_index, since} of the lost and stolen items. */
     private static Sql lostItems() {
         return Sql.of(
-                "SELECT i.*, m.marked_at AS since FROM " + MARKED_ITEMS + " WHERE m.mark IN (?)",
-                GoodsMarkKind.stoppingNames());
+                "SELECT i.*, m.marked_at AS since FROM goods_mark_item i JOIN goods_mark m ON m.id = i.mark_id WHERE ?",
+                stopsGoods());
     }
 
     private static Sql lostItems(long markId) {
         return Sql.of("? AND m.id = ?", lostItems(), markId);
     }
 
-    private static Sql isAmong(Sql items) {
+    private static Sql stopsGoods() {
+        return Sql.of("m.mark IN (?)", GoodsMarkKind.stoppingNames());
+    }
+
+    /**
+     * Returns the condition that the item of a row of this table has a mark {@code m} of this kind. Without the hints, the server goes through all
+     * items of each mark for each row, and not only through those of the row's batch.
+     */
+    private static Sql isMarked(String table, Sql kind) {
         return Sql.of(
-                "EXISTS (SELECT 1 FROM (?) r WHERE r.ref = item_sighting.ref AND item_sighting.item_index BETWEEN r.first_index AND r.last_index)",
-                items);
+                "EXISTS (SELECT 1 FROM goods_mark_item i FORCE INDEX (PRIMARY) STRAIGHT_JOIN goods_mark m ON m.id = i.mark_id WHERE ? AND i.ref = "
+                        + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index)",
+                kind);
     }
 
     /** Returns the condition that a row of this table, with {@code ref, item_index, product_id}, is about a tester. */
     private Sql isTester(String table) {
         return Sql.of(
-                "(" + table
-                        + ".product_id IN (?) OR EXISTS (SELECT 1 FROM " + MARKED_ITEMS
-                        + " WHERE m.mark = 'TESTER' AND i.ref = "
-                        + table + ".ref AND " + table + ".item_index BETWEEN i.first_index AND i.last_index))",
-                goodsMarkRepository.testerProductIds());
+                "(" + table + ".product_id IN (?) OR ?)",
+                goodsMarkRepository.testerProductIds(),
+                isMarked(table, Sql.of("m.mark = 'TESTER'")));
     }
 }

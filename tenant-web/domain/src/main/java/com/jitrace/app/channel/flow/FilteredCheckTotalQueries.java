@@ -42,7 +42,7 @@ public class FilteredCheckTotalQueries {
     private static final String BY_REGION = "item_sighting FORCE INDEX (item_sighting_concern)";
     private static final String BY_CITY = "item_sighting FORCE INDEX (item_sighting_city)";
     private static final String OF_PARTNERS = "item_sighting FORCE INDEX (item_sighting_holder)";
-    /** One page asks for them for each of its figures. */
+    /** A page asks for the suspected partners again for each of its figures. */
     private static final QueryCache.Query<List<String>> SUSPECTED =
             new QueryCache.Query<>(ids -> 80 * ids.size(), "item_sighting", "alert");
 

@@ -41,7 +41,7 @@ public class ProductRepository {
                 .texts(session);
     }
 
-    /** Not by a query, before which Hibernate would check each product of the session for changes, for each row of a file. */
+    /** Uses the natural id, because before each query Hibernate checks all products of the session for changes, which makes a large import slow. */
     public Optional<Product> findByGtin(Gtin gtin) {
         return Optional.ofNullable(session.find(Product.class, gtin.value(), KeyType.NATURAL));
     }

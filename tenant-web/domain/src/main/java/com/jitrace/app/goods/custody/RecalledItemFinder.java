@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds the recalled ones among some items, with the words that every consumer can read, in the open database of their brand. */
 @Dependent
@@ -134,20 +135,22 @@ public class RecalledItemFinder {
                                             hull, unread -> readModelQueries.runs(hull.ref(), hull.spans())))
                             : ofLotOrUnit(target, hull.ref());
             };
-            spans.stream()
+            List<IndexSpan> within = spans.stream()
                     .flatMap(span -> span.and(hull.span()).stream())
-                    .forEach(span -> covered.computeIfAbsent(hull, first -> new ArrayList<>())
-                            .add(span));
+                    .toList();
+            if (!within.isEmpty()) {
+                covered.put(hull, within);
+            }
         }
         return covered;
     }
 
     private List<IndexSpan> amongRuns(CertifiedRecall.Target target, List<ItemStateRun> runs) {
+        boolean ofLot = target.scope().equals("lot");
+        Set<String> recalled = ofLot ? Set.of(target.target()) : Set.copyOf(unitRepository.within(target.target()));
         return runs.stream()
-                .filter(run -> target.scope().equals("lot")
-                        ? run.state().lot().equals(target.target())
-                        : unitRepository.around(run.state().unit()).stream()
-                                .anyMatch(unit -> unit.id().equals(target.target())))
+                .filter(run -> recalled.contains(
+                        ofLot ? run.state().lot() : run.state().unit()))
                 .map(ItemStateRun::span)
                 .toList();
     }

@@ -7,7 +7,7 @@ import jakarta.security.enterprise.SecurityContext;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The signed-in user of this request, from the container's security context. Work without a session sets its user with {@link #actAs}. */
+/** The signed-in user of this request, from the container's security context. Work without a session, and the request that signs in, set it with {@link #actAs}. */
 @RequestScoped
 public class CurrentUser {
     private @Nullable SecurityContext security;

@@ -30,7 +30,7 @@ public class DeliveryStateQueries {
 
     private static final Sql CONFIRMED = Sql.of("SELECT DISTINCT addressee FROM delivery_confirmation");
 
-    /** One page asks for them for each of its lists and figures. */
+    /** A page asks for the silent partners again for each of its lists and figures. */
     private static final QueryCache.Query<List<String>> SILENT_ADDRESSEES =
             new QueryCache.Query<>(ids -> 80 * ids.size(), "partner", "rm_holding", "rm_shipment");
 

@@ -94,10 +94,14 @@ public class UnitRepository {
         return all;
     }
 
-    /** The unit and all units inside it, at any depth. */
+    /** The unit and all units inside it, at any depth, with one query for each depth. */
     public List<String> within(String id) {
         List<String> all = new ArrayList<>(List.of(id));
-        inside(id).forEach(inner -> all.addAll(within(inner.id())));
+        List<String> level = List.of(id);
+        while (!level.isEmpty()) {
+            level = insideAny(level).stream().map(PackedUnit::id).toList();
+            all.addAll(level);
+        }
         return all;
     }
 

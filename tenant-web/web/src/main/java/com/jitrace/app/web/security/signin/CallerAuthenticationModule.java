@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the container whom {@link CallerAuthentication} has recognised. It is a module of Jakarta Authentication, because the server would look up a
- * mechanism of Jakarta Security through JNDI twice in each request, which takes a tenth of the time of a verdict.
+ * mechanism of Jakarta Security through JNDI twice in each request, which is slow.
  */
 final class CallerAuthenticationModule implements ServerAuthModule {
     private final CallerAuthentication callerAuthentication;

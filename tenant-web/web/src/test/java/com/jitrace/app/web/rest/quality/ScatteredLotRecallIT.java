@@ -2,11 +2,13 @@ package com.jitrace.app.web.rest.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.jitrace.app.goods.unit.Sscc;
 import com.jitrace.app.testing.DatabaseWork;
 import com.jitrace.app.testing.TestApplication;
 import com.jitrace.app.web.testing.Batch;
 import com.jitrace.app.web.testing.Body;
 import com.jitrace.app.web.testing.TestBrand;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,26 @@ class ScatteredLotRecallIT {
                 .singleElement()
                 .asString()
                 .contains("recalled", "Glass");
+    }
+
+    @Test
+    void aRecalledPalletStopsTheItemsInItsCasesAndNoOthers() {
+        Batch tea = BRAND.released(BRAND.product("Packed tea"), 4);
+        String box = Sscc.withCheck("39506008000000001").value();
+        String pallet = Sscc.withCheck("39506008000000002").value();
+        BRAND.admin.record(
+                "packings", Body.of("codes", List.of(tea.code(0), tea.code(2))).and("sscc", box));
+        BRAND.admin.record("packings", Body.of("unit", box).and("sscc", pallet));
+        BRAND.approved("recalls", Body.of("unit", pallet).and("reason", "Damp").and("remedy", "Return it"));
+
+        assertThat(BRAND.admin
+                        .post("sales", tea.items(2, 2).in("FR-GES"))
+                        .expect(422)
+                        .rows("errors"))
+                .asString()
+                .contains("Damp");
+        BRAND.admin.record(
+                "sales", Body.of("codes", List.of(tea.code(1), tea.code(3))).in("FR-GES"));
     }
 
     private static Body everySecond(Batch batch, int first) {
