@@ -19,14 +19,14 @@ class RecallImpactTest {
     @Test
     void everyItemIsCountedOnceWhereItIs() {
         RecallImpact effect = RecallImpact.NOTHING
-                .and(new ItemStateRun(0, 9, ISSUED), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(10, 29, AT_ANNA), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee(new PartyId("bert"))), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(35, 41, sold("DE-HH")), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(42, 44, sold("FR-ARA")), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(45, 46, sold("DE-HH")), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), 0, 99, new TreeMap<>())
-                .and(new ItemStateRun(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), 0, 99, new TreeMap<>());
+                .and(new ItemStateRun(0, 9, ISSUED), new TreeMap<>())
+                .and(new ItemStateRun(10, 29, AT_ANNA), new TreeMap<>())
+                .and(new ItemStateRun(30, 34, AT_ANNA.withAddressee(new PartyId("bert"))), new TreeMap<>())
+                .and(new ItemStateRun(35, 41, sold("DE-HH")), new TreeMap<>())
+                .and(new ItemStateRun(42, 44, sold("FR-ARA")), new TreeMap<>())
+                .and(new ItemStateRun(45, 46, sold("DE-HH")), new TreeMap<>())
+                .and(new ItemStateRun(47, 47, AT_ANNA.withStatus(ItemState.CANCELLED)), new TreeMap<>())
+                .and(new ItemStateRun(48, 50, ISSUED.withStatus(ItemState.CONSUMED)), new TreeMap<>());
         assertThat(effect.items()).isEqualTo(51);
         assertThat(effect.builtIn()).isEqualTo(3);
         assertThat(effect.notReleased()).isEqualTo(10);
@@ -44,19 +44,10 @@ class RecallImpactTest {
     }
 
     @Test
-    void ofARunThatReachesBeyondTheScopeOnlyTheItemsInsideCount() {
-        RecallImpact effect = RecallImpact.NOTHING
-                .and(new ItemStateRun(0, 999, ISSUED), 10, 19, new TreeMap<>())
-                .and(new ItemStateRun(15, 999, AT_ANNA), 0, 15, new TreeMap<>());
-        assertThat(effect.notReleased()).isEqualTo(10);
-        assertThat(effect.heldItems()).isEqualTo(1);
-    }
-
-    @Test
     void anOpenedItemIsWithItsBuyer() {
         OpenedItem opened = new OpenedItem(new BatchRef("7F3KQ"), 3, 1, "CN-GD", new PartyId("anna"), false, "");
         RecallImpact effect =
-                RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), 0, 9, new TreeMap<>(Map.of(3, opened)));
+                RecallImpact.NOTHING.and(new ItemStateRun(0, 9, AT_ANNA), new TreeMap<>(Map.of(3, opened)));
         assertThat(effect.held()).isEqualTo(Map.of("anna", 9L));
         assertThat(effect.sold()).isEqualTo(Map.of("CN-GD", 1L));
     }

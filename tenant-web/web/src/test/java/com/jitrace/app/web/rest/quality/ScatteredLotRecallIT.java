@@ -60,6 +60,18 @@ class ScatteredLotRecallIT {
                 "sales", Body.of("codes", List.of(tea.code(1), tea.code(3))).in("FR-GES"));
     }
 
+    @Test
+    void aPreviewCountsOnlyTheNamedItemsOfALongerRun() {
+        Batch honey = BRAND.released(BRAND.product("Counted honey"), 9);
+
+        assertThat(BRAND.admin
+                        .post("recalls/simulations", honey.items(3, 5))
+                        .expect(200)
+                        .object()
+                        .getInt("items"))
+                .isEqualTo(3);
+    }
+
     private static Body everySecond(Batch batch, int first) {
         return Body.of(
                         "codes",
