@@ -8,6 +8,7 @@ import com.jitrace.app.organisation.notification.GoodsNames;
 import com.jitrace.app.organisation.tenancy.Databases;
 import com.jitrace.app.organisation.tenancy.OrganisationId;
 import com.jitrace.app.organisation.tenancy.QueryCache;
+import com.jitrace.app.sync.readmodel.ChainRecordStatusQueries;
 import com.jitrace.app.sync.readmodel.ItemStateRun;
 import com.jitrace.app.sync.readmodel.ReadModelQueries;
 import com.jitrace.app.text.ItemNumberRange;
@@ -25,7 +26,7 @@ class ProductAndLotNames implements GoodsNames {
     private static final int LOTS_MAX = 3;
     /** A list of tasks names the goods of each of its rows. */
     private static final QueryCache.Query<Optional<String>> PRODUCT_OF_BATCH =
-            new QueryCache.Query<>("rm_batch", "product");
+            new QueryCache.Query<>(ChainRecordStatusQueries.BATCHES_TABLE, "product");
 
     private final Databases databases;
     private final ReadModelQueries readModelQueries;
