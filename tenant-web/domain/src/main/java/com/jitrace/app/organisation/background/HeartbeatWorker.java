@@ -55,10 +55,8 @@ public class HeartbeatWorker implements BackgroundWork {
     }
 
     void beat() {
-        Map<String, Long> lastBeats = databases.inControlTransaction(() -> {
-            heartbeatRepository.beat(node, clock.millis());
-            return heartbeatRepository.lastBeats();
-        });
+        databases.inControlWithoutTransaction(() -> heartbeatRepository.beat(node, clock.millis()));
+        Map<String, Long> lastBeats = databases.readOnlyControl(heartbeatRepository::lastBeats);
         long now = clock.millis();
         Map<String, Beat> before = recentWatch(now).beats();
         Map<String, Beat> beats = new HashMap<>();

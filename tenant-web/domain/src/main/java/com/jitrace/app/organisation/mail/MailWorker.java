@@ -83,6 +83,9 @@ public class MailWorker implements BackgroundWork {
         if (!silentNodes.isEmpty()) {
             databases.inControlTransaction(() -> queuedMailRepository.takeBackFrom(silentNodes, clock.millis()));
         }
+        if (!databases.readOnlyControl(() -> queuedMailRepository.hasDue(clock.millis()))) {
+            return;
+        }
         repeat(this::giveUpOverdue);
         if (queue.isOpen() && clock.millis() >= pausedUntil) {
             repeat(this::mergeNextHeld);

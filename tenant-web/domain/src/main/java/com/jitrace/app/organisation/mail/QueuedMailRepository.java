@@ -63,6 +63,13 @@ public class QueuedMailRepository {
         session.persist(queuedMail);
     }
 
+    /** Whether a letter is to be sent, merged or given up. It locks nothing, so an idle node may ask often. */
+    boolean hasDue(long now) {
+        return !Sql.of("SELECT id FROM queued_mail WHERE state IN ('WAITING', 'HELD') AND due_at <= ? LIMIT 1", now)
+                .texts(session)
+                .isEmpty();
+    }
+
     Optional<QueuedMail> lockFirstHeld(long now) {
         return lockFirst(session.createQuery(
                         "from QueuedMail m where m.state = :held and m.dueAt <= :now order by m.dueAt",
