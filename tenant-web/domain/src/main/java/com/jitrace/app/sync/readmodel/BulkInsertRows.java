@@ -6,15 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/**
- * Rows to insert, of which many differ only in a few numbers, like those of a sale of scattered items. Their common values are sent once, and the numbers
- * as one JSON array, because binding and parsing every value of every row costs nearly as much as storing it.
- */
+/** Rows to insert, grouped so that those of a group differ only in a few numbers, like the rows of a sale of scattered items. */
 final class BulkInsertRows {
 
     private final Map<List<?>, List<List<Number>>> numbersByCommon = new LinkedHashMap<>();
 
-    /** The row's columns are those of the common values, and then those of the whole numbers. */
+    /** The row's columns are those of the common values, which are strings or whole numbers, and then those of the numbers. */
     void add(List<?> common, List<Number> numbers) {
         numbersByCommon.computeIfAbsent(common, first -> new ArrayList<>()).add(numbers);
     }

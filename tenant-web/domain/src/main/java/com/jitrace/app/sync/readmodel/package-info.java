@@ -32,7 +32,7 @@
  *       entry.
  *   <li>Three threads apply new blocks, each for one organisation at a time, so that one organisation's large sale
  *       does not delay the others. {@code ItemRunBuffer} reads a block's runs once, and each SQL statement writes many
- *       rows. {@code BulkInsertRows} sends the values that they share only once.
+ *       rows. {@code BulkInsertRepository} sends the values that they share only once.
  *   <li>Each movement stores the items' previous state, so that a correction can restore it.
  *   <li>{@code ReadModelRebuildTask} projects into a spare database that has only the {@code rm_*} tables. It pauses
  *       the routing of blocks, and exchanges the tables with one {@code RENAME}.

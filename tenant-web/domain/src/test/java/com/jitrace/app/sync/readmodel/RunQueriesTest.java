@@ -40,6 +40,17 @@ class RunQueriesTest {
     }
 
     @Test
+    void manyRowsThatDifferInTheirTextsKeepThem() {
+        int count = BulkInsertRepository.ROWS_PER_INSERT_MAX + 1;
+        List<ItemStateRun> first =
+                runs(count, 0, number -> SOLD.withUnit("\"it's\\?" + number / 6).withLot(number % 7 == 0 ? "" : "007"));
+        assertThat(stored(first)).isEqualTo(first);
+
+        List<ItemStateRun> replacing = runs(count, 1, number -> SOLD.withLot("null" + number));
+        assertThat(stored(replacing)).isEqualTo(replacing);
+    }
+
+    @Test
     void ofTheRowsOfSingleItemsOnlyTheWantedOnesAreRead() {
         Random random = new Random(TestSeed.or(62));
         List<ItemStateRun> runs = IntStream.range(0, 400)
