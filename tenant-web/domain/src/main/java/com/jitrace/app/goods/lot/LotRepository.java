@@ -24,6 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hibernate.Session;
 
@@ -76,8 +79,12 @@ public class LotRepository {
 
     /** The product's lot with this label in any spelling, or a new one. */
     public Named named(ProductId product, String typed) {
+        return named(product, typed, find(product, typed));
+    }
+
+    /** @param known what a search for the label has found */
+    Named named(ProductId product, String typed, Optional<ProductionLot> known) {
         String label = tidy(typed);
-        Optional<ProductionLot> known = find(product, label);
         if (known.isPresent()) {
             return new Named(known.get().id(), Optional.empty());
         }
@@ -89,13 +96,27 @@ public class LotRepository {
 
     /** The product's lot with this label in any spelling. */
     public Optional<ProductionLot> find(ProductId product, String typed) {
+        return storedAs(product, typed)
+                .or(() -> labelled(typed, Sql.of("product_id = ?", Sql.ascii(product))).stream()
+                        .findFirst());
+    }
+
+    /** Like {@link #find} for the many new labels of a file, each of which would search all lots of the product for another spelling. */
+    Function<String, Optional<ProductionLot>> finder(ProductId product) {
+        Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Sql.of("SELECT label FROM production_lot WHERE product_id = ?", product)
+                .texts(session)
+                .forEach(label -> labels.add(tidy(label)));
+        return typed -> labels.contains(tidy(typed)) ? find(product, typed) : storedAs(product, typed);
+    }
+
+    /** The product's lot whose label the database takes for the same. */
+    Optional<ProductionLot> storedAs(ProductId product, String typed) {
         return session.createQuery(
                         "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
                 .setParameter("product", Sql.ascii(product))
                 .setParameter("label", tidy(typed))
-                .uniqueResultOptional()
-                .or(() -> labelled(typed, Sql.of("product_id = ?", Sql.ascii(product))).stream()
-                        .findFirst());
+                .uniqueResultOptional();
     }
 
     /** Gives a lot those of these days that it lacks; the others never change in passing. */

@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Lists the signed-in brand's lots, and stores their days and attributes. A lot that is not known yet is opened, so that it has its days when it is released. */
 @ApplicationScoped
@@ -117,10 +118,11 @@ public class LotService {
 
     private List<Checked> checkAll(List<Typed> rows, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
         Map<String, Integer> lines = new HashMap<>();
+        Map<ProductId, Function<String, Optional<ProductionLot>>> finders = new HashMap<>();
         List<Checked> all = new ArrayList<>();
         for (Typed row : rows) {
             Consumer<FieldFault> ofRow = fault -> faults.accept(fault.inLine(row.line()));
-            check(row, fields, ofRow).ifPresent(one -> {
+            check(row, fields, finders, ofRow).ifPresent(one -> {
                 all.add(one);
                 Optional.ofNullable(lines.putIfAbsent(
                                 one.product() + LotRepository.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
@@ -130,7 +132,11 @@ public class LotService {
         return all;
     }
 
-    private Optional<Checked> check(Typed row, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
+    private Optional<Checked> check(
+            Typed row,
+            List<PackFieldSet> fields,
+            Map<ProductId, Function<String, Optional<ProductionLot>>> finders,
+            Consumer<FieldFault> faults) {
         LotForm form = row.form();
         String named = Gtin.read(form.product()).map(Gtin::value).orElse(AsciiColumn.searchValue(form.product()));
         List<ProductId> products = productRepository.idsByGtinOrId(named);
@@ -142,7 +148,8 @@ public class LotService {
                                     .withCode("capture.lot-form"));
             return Optional.empty();
         }
-        Optional<ProductionLot> known = lotRepository.find(products.getFirst(), form.lot());
+        Optional<ProductionLot> known = finders.computeIfAbsent(products.getFirst(), lotRepository::finder)
+                .apply(form.lot());
         if (known.isEmpty() && row.line() > 0) {
             lotRepository.damagedBySpreadsheet(products.getFirst(), form.lot()).ifPresent(faults);
         }
@@ -165,7 +172,9 @@ public class LotService {
         List<Statement> openings = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         for (Checked one : all) {
-            LotRepository.Named named = lotRepository.named(one.product(), one.label());
+            // an earlier row may have opened it
+            Optional<ProductionLot> known = one.known().or(() -> lotRepository.storedAs(one.product(), one.label()));
+            LotRepository.Named named = lotRepository.named(one.product(), one.label(), known);
             named.opening().ifPresent(openings::add);
             ProductionLot lot = lotRepository.findProductionLot(named.id()).orElseThrow();
             lot.date(one.days());

@@ -74,6 +74,25 @@ class LargeListsIT {
         addOrders();
     }
 
+    @Test
+    void aFileOfNewLotsDoesNotSearchTheOldOnesForEachRow() {
+        int rows = 100;
+        String gtin = BRAND.issued(BRAND.product("Daily bread"), 1).gtin();
+        Function<String, String[]> file = letter -> Stream.concat(
+                        Stream.of("gtin,lot"),
+                        IntStream.range(0, rows).mapToObj(day -> gtin + "," + letter + "-" + day))
+                .toArray(String[]::new);
+        BRAND.admin.csv("lots/imports", file.apply("A")).expect(200);
+        APPLICATION.settleAndPublish();
+
+        DatabaseWork second = APPLICATION.count(
+                () -> BRAND.admin.csv("lots/imports", file.apply("B")).expect(200));
+        BRAND.admin.csv("lots/imports", file.apply("ａ")).expect(200);
+
+        assertThat(second.rowsRead()).isLessThan(20L * rows);
+        assertThat(BRAND.admin.list("lots?limit=500&q=" + gtin)).hasSize(2 * rows);
+    }
+
     /** Each has a product of its own and lies in ten groups, one of them in the brand's stock. The use cases would take minutes for it. */
     private static void addOrders() {
         String groups = """
