@@ -41,6 +41,24 @@ class ScatteredLotRecallIT {
     }
 
     @Test
+    void aSaleOfThousandsFindsTheOneItemOfARecalledLotAmongThem() {
+        Batch rice = BRAND.issued(BRAND.product("Rice by the pallet"), 2_500);
+        BRAND.admin.record("releases", rice.items(0, 2_498).in("FR-GES").and("lot", "RICE-GOOD"));
+        BRAND.admin.record("releases", rice.items(2_499, 2_499).in("FR-GES").and("lot", "RICE-BAD"));
+        BRAND.approved(
+                "recalls", Body.of("lot", "RICE-BAD").and("reason", "Stones").and("remedy", "Return it"));
+
+        assertThat(BRAND.admin
+                        .post("sales", rice.all().in("FR-GES"))
+                        .expect(422)
+                        .rows("errors"))
+                .singleElement()
+                .asString()
+                .contains("Stones");
+        BRAND.admin.record("sales", rice.items(0, 2_498).in("FR-GES"));
+    }
+
+    @Test
     void aRecalledPalletStopsTheItemsInItsCasesAndNoOthers() {
         Batch tea = BRAND.released(BRAND.product("Packed tea"), 4);
         String box = Sscc.withCheck("39506008000000001").value();
