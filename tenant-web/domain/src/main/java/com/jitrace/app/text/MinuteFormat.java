@@ -6,10 +6,13 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Formats a time, the same in every language: 2026-11-25 04:30 UTC. */
 public final class MinuteFormat {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+
+    private static final Pattern OFFSET_PADDING = Pattern.compile("(?<=^[+-])0|Z|:00$");
 
     private MinuteFormat() {}
 
@@ -22,6 +25,6 @@ public final class MinuteFormat {
     public static String of(long millis, ZoneId zone) {
         ZonedDateTime time = Instant.ofEpochMilli(millis).atZone(zone);
         return CLOCK.format(time) + " UTC"
-                + time.getOffset().getId().replaceFirst("^([+-])0", "$1").replaceFirst("Z|:00$", "");
+                + OFFSET_PADDING.matcher(time.getOffset().getId()).replaceAll("");
     }
 }

@@ -291,7 +291,13 @@ public record Verdict(
 
     /** Whether one of the reasons has this detail. */
     boolean isSaid(String detail) {
-        return reasons.stream().anyMatch(reason -> reason.detail().equals(detail));
+        // a page asks very often, and a stream would cost more than the comparisons
+        for (Reason reason : reasons) {
+            if (reason.detail().equals(detail)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** NOT_CHECKED also for a question that was not asked. */

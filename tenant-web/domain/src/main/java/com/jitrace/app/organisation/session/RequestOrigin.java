@@ -1,6 +1,7 @@
 package com.jitrace.app.organisation.session;
 
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 public record RequestOrigin(String address, String session, boolean factorDue, String keyLine) {
     private static final ThreadLocal<RequestOrigin> CURRENT = new ThreadLocal<>();
     private static final int NET_GROUPS = 3;
+    private static final Pattern BETWEEN_GROUPS = Pattern.compile("[.:]");
 
     /** A caller without a session. */
     public RequestOrigin(String address) {
@@ -52,7 +54,7 @@ public record RequestOrigin(String address, String session, boolean factorDue, S
 
     /** The part of the net that one customer of a provider can have: /24 or /48. */
     public String net() {
-        return Stream.of(address.split("[.:]"))
+        return Stream.of(BETWEEN_GROUPS.split(address))
                 .limit(NET_GROUPS)
                 .collect(Collectors.joining(address.contains(":") ? ":" : "."));
     }
