@@ -41,11 +41,6 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
     }
 
     MeasuredProduct(Path home, Path root) throws IOException {
-        this(home, root, false);
-    }
-
-    /** @param wholeDemo with all that the tour shows */
-    MeasuredProduct(Path home, Path root, boolean wholeDemo) throws IOException {
         this.root = root;
         long begun = System.nanoTime();
         this.home = home;
@@ -55,7 +50,7 @@ final class MeasuredProduct implements OperatedSite, AutoCloseable {
                                 "JITRACE_DEMO",
                                 "true",
                                 "JITRACE_DEMO_PARTS",
-                                Boolean.toString(wholeDemo),
+                                "false",
                                 "JITRACE_JVM_OPTIONS",
                                 "",
                                 "JITRACE_ROOT",

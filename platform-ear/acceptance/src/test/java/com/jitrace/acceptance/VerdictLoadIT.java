@@ -102,8 +102,8 @@ class VerdictLoadIT {
         Path home = data.newHome();
         installPacks(home, version);
         try (MeasuredProduct product = new MeasuredProduct(home, version)) {
-            Map<String, String> measured =
-                    load(home, product.url(), data.questions(), WARM_UP_SECONDS, CLOSED_SECONDS, SECONDS);
+            MeasuredProduct.say("a later start: %.1f s", product.startedIn().toMillis() / 1e3);
+            Map<String, String> measured = load(home, product.url(), data.questions());
             new TreeMap<>(measured).forEach((name, value) -> MeasuredProduct.say("%s %s", name, value));
             assertThat(measured).doesNotContainKey("fault");
             return measured;
@@ -124,8 +124,7 @@ class VerdictLoadIT {
     }
 
     /** Runs the load in a process of its own; returns its output by name. */
-    static Map<String, String> load(
-            Path home, String url, Path questions, int warmUpSeconds, int closedSeconds, int evenSeconds)
+    private static Map<String, String> load(Path home, String url, Path questions)
             throws IOException, InterruptedException {
         Map<String, Long> processes = LauncherProcess.processes(home);
         Path classes = Path.of(URI.create(
@@ -140,11 +139,11 @@ class VerdictLoadIT {
                         Load.class.getName(),
                         String.valueOf(URI.create(url).getPort()),
                         questions.toString(),
-                        String.valueOf(evenSeconds),
-                        String.valueOf(closedSeconds),
+                        String.valueOf(SECONDS),
+                        String.valueOf(CLOSED_SECONDS),
                         String.valueOf(processes.get("micro")),
                         String.valueOf(processes.get("mariadbd")),
-                        String.valueOf(warmUpSeconds))
+                        String.valueOf(WARM_UP_SECONDS))
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile())
                 .start();
