@@ -96,27 +96,22 @@ public class LotRepository {
 
     /** The product's lot with this label in any spelling. */
     public Optional<ProductionLot> find(ProductId product, String typed) {
-        return storedAs(product, typed)
+        return session.createQuery(
+                        "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
+                .setParameter("product", Sql.ascii(product))
+                .setParameter("label", tidy(typed))
+                .uniqueResultOptional()
                 .or(() -> labelled(typed, Sql.of("product_id = ?", Sql.ascii(product))).stream()
                         .findFirst());
     }
 
-    /** Like {@link #find} for the many new labels of a file, each of which would search all lots of the product for another spelling. */
+    /** Like {@link #find}, for a file. It reads the product's labels once, so that a new label needs no query. */
     Function<String, Optional<ProductionLot>> finder(ProductId product) {
         Set<String> labels = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         Sql.of("SELECT label FROM production_lot WHERE product_id = ?", product)
                 .texts(session)
                 .forEach(label -> labels.add(tidy(label)));
-        return typed -> labels.contains(tidy(typed)) ? find(product, typed) : storedAs(product, typed);
-    }
-
-    /** The product's lot whose label the database takes for the same. */
-    Optional<ProductionLot> storedAs(ProductId product, String typed) {
-        return session.createQuery(
-                        "from ProductionLot l where l.productId = :product and l.label = :label", ProductionLot.class)
-                .setParameter("product", Sql.ascii(product))
-                .setParameter("label", tidy(typed))
-                .uniqueResultOptional();
+        return typed -> labels.contains(tidy(typed)) ? find(product, typed) : Optional.empty();
     }
 
     /** Gives a lot those of these days that it lacks; the others never change in passing. */

@@ -23,9 +23,9 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -117,15 +117,14 @@ public class LotService {
     }
 
     private List<Checked> checkAll(List<Typed> rows, List<PackFieldSet> fields, Consumer<FieldFault> faults) {
-        Map<String, Integer> lines = new HashMap<>();
+        Map<String, Integer> lines = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         Map<ProductId, Function<String, Optional<ProductionLot>>> finders = new HashMap<>();
         List<Checked> all = new ArrayList<>();
         for (Typed row : rows) {
             Consumer<FieldFault> ofRow = fault -> faults.accept(fault.inLine(row.line()));
             check(row, fields, finders, ofRow).ifPresent(one -> {
                 all.add(one);
-                Optional.ofNullable(lines.putIfAbsent(
-                                one.product() + LotRepository.tidy(one.label()).toLowerCase(Locale.ROOT), row.line()))
+                Optional.ofNullable(lines.putIfAbsent(one.product() + LotRepository.tidy(one.label()), row.line()))
                         .ifPresent(first -> ofRow.accept(FieldFault.of("lot", "list.twice", first)));
             });
         }
@@ -148,8 +147,10 @@ public class LotService {
                                     .withCode("capture.lot-form"));
             return Optional.empty();
         }
-        Optional<ProductionLot> known = finders.computeIfAbsent(products.getFirst(), lotRepository::finder)
-                .apply(form.lot());
+        Optional<ProductionLot> known = row.line() > 0
+                ? finders.computeIfAbsent(products.getFirst(), lotRepository::finder)
+                        .apply(form.lot())
+                : lotRepository.find(products.getFirst(), form.lot());
         if (known.isEmpty() && row.line() > 0) {
             lotRepository.damagedBySpreadsheet(products.getFirst(), form.lot()).ifPresent(faults);
         }
@@ -172,9 +173,7 @@ public class LotService {
         List<Statement> openings = new ArrayList<>();
         List<String> ids = new ArrayList<>();
         for (Checked one : all) {
-            // an earlier row may have opened it
-            Optional<ProductionLot> known = one.known().or(() -> lotRepository.storedAs(one.product(), one.label()));
-            LotRepository.Named named = lotRepository.named(one.product(), one.label(), known);
+            LotRepository.Named named = lotRepository.named(one.product(), one.label(), one.known());
             named.opening().ifPresent(openings::add);
             ProductionLot lot = lotRepository.findProductionLot(named.id()).orElseThrow();
             lot.date(one.days());
