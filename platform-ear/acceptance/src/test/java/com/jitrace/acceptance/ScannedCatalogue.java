@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class ScannedCatalogue {
     private static final int PRODUCTS = Integer.getInteger("jitrace.load.products", 1_000);
     private static final int CODES = 10_000;
-    /** Of each product. Fewer products have as many in all, so that a run asks about as few codes twice. */
+    /** Of each product. The total does not shrink with the number of products, or a short run would measure repeated checks. */
     private static final int ASKED_CODES = Math.min(CODES / 2, 250_000 / PRODUCTS);
 
     private static final int SOLD_TOGETHER_BELOW = CODES / 4;

@@ -81,7 +81,7 @@ public class MailWorker implements BackgroundWork {
     public void round() {
         Set<String> silentNodes = heartbeatWorker.silentNodes();
         if (!silentNodes.isEmpty()) {
-            databases.inControlTransaction(() -> queuedMailRepository.takeBackFrom(silentNodes, clock.millis()));
+            databases.inControlWithoutTransaction(() -> queuedMailRepository.takeBackFrom(silentNodes, clock.millis()));
         }
         if (!databases.readOnlyControl(() -> queuedMailRepository.hasDue(clock.millis()))) {
             return;

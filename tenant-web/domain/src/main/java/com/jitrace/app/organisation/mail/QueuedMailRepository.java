@@ -47,12 +47,12 @@ public class QueuedMailRepository {
     }
 
     /** Makes the letters due again that these web nodes were sending. */
-    int takeBackFrom(Set<String> silentNodes, long now) {
-        return Sql.of(
+    void takeBackFrom(Set<String> silentNodes, long now) {
+        Sql.of(
                         "UPDATE queued_mail SET due_at = ?, lease_holder = NULL WHERE lease_holder IN (?) AND state = 'WAITING'",
                         now,
                         silentNodes)
-                .update(session);
+                .execute(session);
     }
 
     Optional<QueuedMail> find(String id) {
