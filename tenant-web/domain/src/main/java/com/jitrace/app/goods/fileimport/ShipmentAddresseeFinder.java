@@ -49,7 +49,8 @@ class ShipmentAddresseeFinder {
     /** For one file. A partner has another party for each brand, so the goods decide which one a name means. */
     MovementImportCheck.PartnerTable of(OrganisationId self) {
         Map<OrganisationId, Map<String, Set<PartyId>>> byBrand = new HashMap<>();
-        return (goods, name) -> brand(self, goods)
+        Optional<OrganisationId> onlyBrand = onlyBrand(self);
+        return (goods, name) -> brand(self, goods, onlyBrand)
                 .map(brand -> byBrand.computeIfAbsent(brand, one -> parties(self, one)))
                 .map(known -> Stream.of(SpellingNormaliser.fold(name), numberKey(name))
                         .filter(key -> !key.isEmpty())
@@ -79,10 +80,22 @@ class ShipmentAddresseeFinder {
         };
     }
 
-    private Optional<OrganisationId> brand(OrganisationId self, GoodsSelection.Found goods) {
+    /** Empty if the organisation works for several. */
+    private Optional<OrganisationId> onlyBrand(OrganisationId self) {
+        List<OrganisationId> brands = organisationDirectory.parties(self, PartyScope.NOT_DECLINED).stream()
+                .map(own -> own.tenant())
+                .distinct()
+                .toList();
+        return brands.stream().findFirst().filter(first -> brands.size() == 1);
+    }
+
+    /** Looking into a case takes several queries. */
+    private Optional<OrganisationId> brand(
+            OrganisationId self, GoodsSelection.Found goods, Optional<OrganisationId> onlyBrand) {
         return goods.items().stream()
                 .findFirst()
                 .map(IssuedItem::brand)
+                .or(() -> onlyBrand)
                 .or(() -> resolver
                         .resolve(self, new GoodsSelection.OfUnit(goods.units().getFirst()))
                         .shares()

@@ -162,6 +162,18 @@ class ImportsIT {
         assertThat(ADMIN.get("goods?product=" + cream.product()).text()).contains(BRAND.partner().party);
     }
 
+    @Test
+    void anUnknownCaseInAShippingFileIsNotBlamedOnItsReceiver() {
+        ADMIN.csv(SITES, "name,region,gln,partner", "Yard,DE-HH,4006381000048," + BRAND.partner().party)
+                .expect(200);
+
+        String answer = ADMIN.csv("imports?act=ship", "code,to", "395060080000009998,4006381000048")
+                .expect(201)
+                .text();
+
+        assertThat(answer).contains("UNKNOWN_UNIT").doesNotContain("ADDRESSEE");
+    }
+
     private static void recordGoodRows(String act, String... lines) {
         JsonObject checked = ADMIN.csv("imports?act=" + act, lines).expect(201).object();
         assertThat(checked.getInt("good")).as(checked::toString).isPositive();
