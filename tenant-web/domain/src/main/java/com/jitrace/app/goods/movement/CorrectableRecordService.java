@@ -87,7 +87,7 @@ public class CorrectableRecordService {
                 : PartyId.NONE;
         PartyId partner = record.statements().getFirst() instanceof ShipStatement order
                         && order.from().isPresent()
-                ? readModelQueries.stepsOf(record.entry(0).toString()).stream()
+                ? readModelQueries.stepsOf(record.entry(0).toString(), 1).stream()
                         .findFirst()
                         .map(step -> step.prior().custody().holder())
                         .orElse(PartyId.NONE)

@@ -357,9 +357,15 @@ public class ReadModelQueries {
      * @param entry batch id, colon, index in the batch
      */
     public List<ItemJourneyStep> stepsOf(String entry) {
+        return stepsOf(entry, Integer.MAX_VALUE);
+    }
+
+    public List<ItemJourneyStep> stepsOf(String entry, int rowsMax) {
         return session.createQuery(
-                        "from ItemJourneyStep e where e.entry = :entry order by e.id.part", ItemJourneyStep.class)
+                        "from ItemJourneyStep e where e.entry = :entry order by e.id.leafIndex, e.id.part",
+                        ItemJourneyStep.class)
                 .setParameter("entry", entry)
+                .setMaxResults(rowsMax)
                 .list();
     }
 
