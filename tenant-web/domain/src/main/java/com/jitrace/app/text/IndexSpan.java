@@ -1,6 +1,7 @@
 package com.jitrace.app.text;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,21 @@ import java.util.Optional;
  * @param last included, counted from 0
  */
 public record IndexSpan(int first, int last) {
+    /** Returns ascending spans that cover these. Two are joined if the second begins at most so far behind the first. */
+    public static List<IndexSpan> hulls(int distanceMax, List<IndexSpan> spans) {
+        List<IndexSpan> hulls = new ArrayList<>();
+        for (IndexSpan span :
+                spans.stream().sorted(Comparator.comparingInt(IndexSpan::first)).toList()) {
+            if (!hulls.isEmpty() && span.first() - hulls.getLast().last() <= distanceMax) {
+                IndexSpan hull = hulls.removeLast();
+                hulls.add(new IndexSpan(hull.first(), Math.max(hull.last(), span.last())));
+            } else {
+                hulls.add(span);
+            }
+        }
+        return hulls;
+    }
+
     public int count() {
         return last - first + 1;
     }

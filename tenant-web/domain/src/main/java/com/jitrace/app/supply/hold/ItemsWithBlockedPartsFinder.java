@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
 public final class ItemsWithBlockedPartsFinder {
     private static final int LEVELS_MAX = 10;
 
+    /** The contents of items that are further apart are read by queries of their own. */
+    private static final int NEAR_ITEMS_MAX = 256;
+
     /** The items with a held part, and those with a recalled one. */
     public record Found(BitSet held, BitSet recalled) {
         public boolean has(int index) {
@@ -66,6 +69,25 @@ public final class ItemsWithBlockedPartsFinder {
             found.andNot(own(ref, items).recalled());
         }
         return found;
+    }
+
+    /** The same for scattered items, like those of a case, and perhaps for some between them. */
+    BitSet among(BatchRef ref, List<IndexSpan> spans) {
+        BitSet found = new BitSet();
+        IndexSpan.hulls(NEAR_ITEMS_MAX, spans).forEach(hull -> found.or(among(ref, hull)));
+        return found;
+    }
+
+    /** The items in these ascending spans that are held themselves. The bits between the spans mean nothing. */
+    BitSet held(BatchRef ref, List<IndexSpan> spans) {
+        BitSet held = new BitSet();
+        for (ItemStateRun run : ItemStateRun.within(
+                readModelQueries.runs(ref, spans),
+                spans.getFirst().first(),
+                spans.getLast().last())) {
+            blocked.held(ref, run).stream().forEach(bit -> held.set(run.first() + bit));
+        }
+        return held;
     }
 
     /**

@@ -189,11 +189,11 @@ public class StoppedGoodsFinder implements StoppedGoods {
         List<MovementObstacle> found = new ArrayList<>();
         for (BatchItems some : items) {
             BatchRef ref = new BatchRef(some.batch());
-            IndexSpan hull = hull(some);
+            List<IndexSpan> spans = ItemStateRun.spansOf(some);
             BitSet lost = stops.lostOf(ref);
-            BitSet held = stops.mayHold(ref, products) ? held(ref, hull) : new BitSet();
+            BitSet held = stops.mayHold(ref, products) ? held(ref, spans) : new BitSet();
             BitSet withBlockedParts = mayBlockParts && hasContents(ref)
-                    ? blockedContentsFactory.create(readModelQueries).among(ref, hull)
+                    ? blockedContentsFactory.create(readModelQueries).among(ref, spans)
                     : new BitSet();
             held.andNot(lost);
             withBlockedParts.andNot(lost);
@@ -250,7 +250,7 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
         return refs.stream()
                 .flatMap(ref -> readModelQueries.batch(ref).stream())
-                .map(batch -> ItemSet.of(batch.ref(), held(batch.ref(), new IndexSpan(0, batch.count() - 1))))
+                .map(batch -> ItemSet.of(batch.ref(), held(batch.ref(), List.of(new IndexSpan(0, batch.count() - 1)))))
                 .reduce(ItemSet.NONE, ItemSet::or);
     }
 
@@ -268,8 +268,8 @@ public class StoppedGoodsFinder implements StoppedGoods {
         });
     }
 
-    private BitSet held(BatchRef ref, IndexSpan items) {
-        return blockedContentsFactory.create(readModelQueries).own(ref, items).held();
+    private BitSet held(BatchRef ref, List<IndexSpan> spans) {
+        return blockedContentsFactory.create(readModelQueries).held(ref, spans);
     }
 
     private boolean hasContents(BatchRef ref) {
@@ -287,10 +287,5 @@ public class StoppedGoodsFinder implements StoppedGoods {
 
     private static Stream<ItemRangeOrUnit> goods(ItemSet items) {
         return items.stretches().stream().map(some -> ItemRangeOrUnit.items(some.ref(), some.first(), some.last()));
-    }
-
-    private static IndexSpan hull(BatchItems items) {
-        return new IndexSpan(
-                items.ranges().ranges().getFirst().first(), items.ranges().last());
     }
 }

@@ -4,7 +4,6 @@ import com.jitrace.app.identifier.BatchRef;
 import com.jitrace.app.text.IndexSpan;
 import com.jitrace.chain.entry.BatchItems;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,10 +101,12 @@ public final class ItemRunBuffer {
         Map<BatchRef, List<IndexSpan>> missing = new TreeMap<>();
         spansByRef.forEach((ref, spans) -> missing.put(
                 ref,
-                hulls(spans.stream()
-                        .map(ItemRunBuffer::withNeighbours)
-                        .filter(span -> !batch(ref).has(span))
-                        .toList())));
+                IndexSpan.hulls(
+                        GAP_ITEMS_MAX,
+                        spans.stream()
+                                .map(ItemRunBuffer::withNeighbours)
+                                .filter(span -> !batch(ref).has(span))
+                                .toList())));
         for (StoredItemRun row : itemRunTableRepository.read(table, missing)) {
             Batch batch = batch(row.ref());
             if (batch.stored.putIfAbsent(row.whole().first(), row) == null) {
@@ -114,20 +115,6 @@ public final class ItemRunBuffer {
         }
         missing.forEach((ref, hulls) ->
                 hulls.forEach(hull -> batch(ref).lastOfLoadedSpans.merge(hull.first(), hull.last(), Math::max)));
-    }
-
-    private static List<IndexSpan> hulls(List<IndexSpan> spans) {
-        List<IndexSpan> hulls = new ArrayList<>();
-        for (IndexSpan span :
-                spans.stream().sorted(Comparator.comparingInt(IndexSpan::first)).toList()) {
-            if (!hulls.isEmpty() && span.first() - hulls.getLast().last() <= GAP_ITEMS_MAX) {
-                IndexSpan hull = hulls.removeLast();
-                hulls.add(new IndexSpan(hull.first(), Math.max(hull.last(), span.last())));
-            } else {
-                hulls.add(span);
-            }
-        }
-        return hulls;
     }
 
     /** A changed run may have to be merged with its neighbours. */

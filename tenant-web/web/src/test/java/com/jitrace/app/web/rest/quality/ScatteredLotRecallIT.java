@@ -41,6 +41,34 @@ class ScatteredLotRecallIT {
     }
 
     @Test
+    void aHeldLotDoesNotMakeASaleOfTwoItemsReadAllBetweenThem() {
+        Batch oil = BRAND.issued(BRAND.product("Scattered oil"), 2 * ITEMS_PER_LOT);
+        BRAND.admin.record("releases", everySecond(oil, 0).and("lot", "OIL-EVEN"));
+        BRAND.admin.record("releases", everySecond(oil, 1).and("lot", "OIL-ODD"));
+        BRAND.admin
+                .post("holds", Body.of("lot", "OIL-EVEN").and("reason", "Cloudy"))
+                .expect(200);
+
+        DatabaseWork sale = APPLICATION.count(() -> BRAND.admin
+                .post(
+                        "sales",
+                        Body.of("codes", List.of(oil.code(1), oil.code(1_999))).in("FR-GES"))
+                .expect(202));
+
+        assertThat(sale.rowsRead()).isLessThan(ITEMS_PER_LOT / 2);
+        assertThat(BRAND.admin
+                        .post(
+                                "sales",
+                                Body.of("codes", List.of(oil.code(3), oil.code(1_996)))
+                                        .in("FR-GES"))
+                        .expect(422)
+                        .rows("errors"))
+                .singleElement()
+                .asString()
+                .contains("hold", "1996");
+    }
+
+    @Test
     void aSaleOfThousandsFindsTheOneItemOfARecalledLotAmongThem() {
         Batch rice = BRAND.issued(BRAND.product("Rice by the pallet"), 2_500);
         BRAND.admin.record("releases", rice.items(0, 2_498).in("FR-GES").and("lot", "RICE-GOOD"));
