@@ -1,13 +1,11 @@
 package com.jitrace.app.sync.readmodel;
 
+import com.jitrace.app.json.JsonFactory;
 import com.jitrace.app.organisation.tenancy.Sql;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
-import jakarta.json.JsonBuilderFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,8 +24,6 @@ class BulkInsertRepository {
     static final int MIXED_ROWS_MIN = 128;
 
     static final int ROWS_PER_INSERT_MAX = 2_000;
-
-    private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
 
     private final Session session;
 
@@ -95,6 +91,6 @@ class BulkInsertRepository {
                 .toList();
         return Sql.of(
                 "JSON_TABLE(?, '$[*]' COLUMNS (" + types + "))",
-                JSON.createArrayBuilder(values).build().toString());
+                JsonFactory.array(values).build().toString());
     }
 }
